@@ -65,4 +65,4 @@ steps:
     - run: docker logs oops
       rule: 00b557
       output: |
-        > python: can't open file '/ap.py': [Errno 44] No such file or directory
+        > python: can't open file '/ap.py': [Errno 2] No such file or directory

@@ -13,6 +13,7 @@ export * from './closest.ts';
 export * from './crc32c.ts';
 export * from './deferred.ts';
 export * from './dial-error.ts';
+export * from './differences.ts';
 export * from './display-width.ts';
 export * from './disposable.ts';
 export * from './emitter.ts';

@@ -1,4 +1,4 @@
-import { serverText } from '../base/index.ts';
+import { type Difference, objectDifferences, serverText } from '../base/index.ts';
 import { parseIpv4 } from './ipv4.ts';
 import { isDnsName, ttlDefault } from './dns-name.ts';
 
@@ -47,6 +47,8 @@ interface Directive {
 
 /** They make a real CoreDNS faster or easier to watch, but don't change what it answers. */
 const withoutEffect = new Set('errors health ready prometheus cache loop reload loadbalance bufsize debug'.split(' '));
+/** The options of `forward` that only choose how it reaches its servers. */
+const tuningOptions = new Set('force_tcp prefer_udp expire max_fails policy health_check'.split(' '));
 /** A range of addresses stands for its reverse zone. */
 const reverseZone = /(?:in-addr|ip6)\.arpa\.?$|\/\d+$/i;
 const blocksMax = 100;
@@ -77,37 +79,27 @@ export function parseCorefile(
 }
 
 /** Where a real CoreDNS would differ. Empty for a file that `parseCorefile` refuses. */
-export function corefileWarnings(text: string): readonly string[] {
+export function corefileDifferences(text: string): readonly Difference[] {
   if ('problem' in parseCorefile(text)) return [];
   const plugins = directivesOf(text).flatMap(({ inner }) => inner);
-  const warnings = Object.entries({ health: 'liveness', ready: 'readiness' })
+  const found = Object.entries({ health: 'liveness', ready: 'readiness' })
     .filter(([name]) => !plugins.some(({ words }) => words[0] === name))
-    .map(([name, probe]) =>
-      serverText('The Corefile lacks "{0}". On a real cluster this would fail the {1} probe of CoreDNS.', name, probe),
-    );
+    .map(([name, probe]) => objectDifferences.corefileWithoutProbe(name, probe));
   for (const {
     line,
     words: [plugin, , ...servers],
     inner,
   } of plugins) {
     if (plugin === 'forward' && servers.some((server) => /^(127\.[\d.]+|10\.96\.0\.10)(:53)?$/.test(server)))
-      warnings.push(
-        serverText(
-          'Corefile:{0}: CoreDNS forwards to itself. On a real cluster this would be a loop, which can crash it.',
-          line,
-        ),
-      );
-    for (const option of plugin === 'forward' || plugin === 'kubernetes' ? inner : [])
-      if (!/^(ttl|fallthrough|max_concurrent|pods insecure)( |$)/.test(option.words.join(' ')))
-        warnings.push(
-          serverText(
-            'Corefile:{0}: the lab ignores "{1}". On a real cluster this would take effect, or be refused if it is wrong.',
-            option.line,
-            option.words[0],
-          ),
-        );
+      found.push(objectDifferences.corefileLoop(line));
+    for (const option of plugin === 'forward' || plugin === 'kubernetes' ? inner : []) {
+      const [name = ''] = option.words;
+      if (tuningOptions.has(name)) found.push(objectDifferences.corefileTuning(option.line, name));
+      else if (!/^(ttl|fallthrough|max_concurrent|pods insecure)( |$)/.test(option.words.join(' ')))
+        found.push(objectDifferences.corefileOption(option.line, option.words.join(' ')));
+    }
   }
-  return warnings;
+  return found;
 }
 
 /** The settings of the default Corefile. */

@@ -1,13 +1,15 @@
 import { encodeText } from '../base/index.ts';
-import { findInImage, folderName, type OriginalImage, type Process, unlessFileError } from '../linux/kernel/index.ts';
+import { findInImage, folderName, type OriginalImage, type Process, type System, unlessFileError } from '../linux/kernel/index.ts';
 import { distributionOf, readSetting, zoneInFile } from '../linux/lib/index.ts';
 import { recordOf } from './apt-apk-yum/package-records.ts';
+import { lacksDebianCommand } from './debian-base.ts';
 import { findOriginalCommand } from './original-commands.ts';
 
 /** Recognises the original by variables and files, because an image that is built on it inherits those. */
 export const originalImage: OriginalImage = {
   hasTimeZones,
-  lacksProcps,
+  lacksCommand: (system, path) => lacksDebianCommand(system, path),
+  hasPackage,
   findCommand: (system, path) => findOriginalCommand(system, path),
   hasBashAsSh: (process) =>
     findInImage(process.system.spec.imageRoot, '/etc/redhat-release') !== undefined || isBasedOn(process, ['MYSQL']),
@@ -25,12 +27,9 @@ function hasTimeZones(process: Process): boolean {
   );
 }
 
-function lacksProcps(process: Process): boolean {
-  if (distributionOf(process).id !== 'debian') return false;
-  const has = (path: string): boolean => readSetting(process, path) !== undefined;
-  // The full images of node and python come with wget and procps.
-  if (has(recordOf('procps')) || (has('/usr/bin/wget') && !has(recordOf('wget')))) return false;
-  return !isBasedOn(process, ['MONGO', 'MARIADB', 'WORDPRESS']);
+function hasPackage(system: System, name: string): boolean {
+  const isOfAgnhost = /^(?:netcat-openbsd|iproute2)$/.test(name) && system.tryFind('/agnhost') !== undefined;
+  return isOfAgnhost || system.tryFind(recordOf(name)) !== undefined;
 }
 
 /** All zones would bloat each image. */

@@ -8,17 +8,17 @@ export interface DirectFolder {
   stat(path: string): DirectEntry | undefined;
   list(path: string): readonly string[];
   /** The file must exist, and is not emptied. */
-  open(path: string, mode: 'read' | 'write' | 'update' | 'append' | 'read-write'): DirectFile;
+  open(path: string, mode: 'read' | 'write' | 'update' | 'append' | 'read-write' | 'read-append'): DirectFile;
   /** True if this process has the file with that identity open. */
   isOpen(identity: string): boolean;
   /** The computer's umask does not apply to the mode. */
   createFile(path: string, mode: number): void;
   createFolder(path: string, mode: number): void;
   createHardLink(path: string, existing: string): void;
-  /** In the target, `mountPath` stands for the computer's path of this folder. */
-  createLink(path: string, target: string, mountPath: string): void;
+  /** In the target, `mountPath` stands for the computer's path of this folder. Without it, the target stays as it is. */
+  createLink(path: string, target: string, mountPath?: string): void;
   /** With `/`, and with `mountPath` as in createLink. */
-  linkTarget(path: string, mountPath: string): string;
+  linkTarget(path: string, mountPath?: string): string;
   /** A part for the name of a temporary file, which no other process uses. */
   uniqueName(): string;
   /** Removes a file, a link or an empty folder. */
@@ -29,8 +29,22 @@ export interface DirectFolder {
   renameTarget(path: string): string;
   setMode(path: string, mode: number): void;
   setModified(path: string, modifiedAtMs: number): void;
+  /** Only a folder whose owners the lab keeps has this. An id that is left out stays. */
+  setOwner?(path: string, owner: Pick<DirectEntry, 'uid' | 'gid'>): void;
   /** The computer's own path. */
   computerPath(path: string): string;
+}
+
+/** A folder or a single file that the user has given to a container. */
+export interface MachineFolder {
+  /** For a single file, the folder that contains it. */
+  readonly folder: DirectFolder;
+  /** The name of the single file. */
+  readonly onlyFile: string | undefined;
+  /** False on Windows, which has neither permission bits nor links to a path such as /app. */
+  readonly isPosix: boolean;
+  /** What is free on its disk. Infinity if the system does not tell. */
+  freeBytes(): number;
 }
 
 /** An open file. It stays the same file after a rename or a removal. */
@@ -55,7 +69,14 @@ export interface DirectEntry {
   readonly mode: number;
   /** The same for all names of one file. */
   readonly identity: string;
+  /** Like `identity`, but a file that is created after this one's removal does not get it. */
+  readonly lastingIdentity: string;
+  /** Changes when the file does. */
+  readonly version: string;
   readonly linkCount: number;
   /** The computer's user and group, only to compare them. */
   readonly owner: string;
+  /** The ids of `setOwner`. */
+  readonly uid?: number | undefined;
+  readonly gid?: number | undefined;
 }

@@ -46,8 +46,8 @@ export class DiskReserve {
   private checkedBytes = 0;
   /** After a refusal, the disk counts as full until it has so much room, or a change frees some. */
   private missedBytes = 0;
-  /** The user's folders that have refused a change, by path. */
-  private readonly fullFolders = new Map<string, DiskReserve>();
+  /** The user's folders that have refused a change, by path. The function tells if it would still be refused. */
+  private readonly fullFolders = new Map<string, () => boolean>();
 
   constructor(space: DiskSpace) {
     this.space = space;
@@ -136,24 +136,17 @@ export class DiskReserve {
     };
   }
 
-  /**
-   * For a folder of the user, where the lab must not put a file of its own. So the first reservation only looks at the
-   * free room there. The second holds room on this disk, which is mostly the same one.
-   */
-  createReservationsFor(path: string, { freeBytes }: Pick<DiskSpace, 'freeBytes'>): readonly Reservation[] {
-    const other = new DiskReserve({ freeBytes, occupy: () => 'unsupported' });
-    const reservation = other.createReservation();
-    const request: Reservation['request'] = (bytes, frees) => {
-      const isReserved = reservation.request(bytes, frees);
-      if (!isReserved) this.fullFolders.set(path, other);
-      return isReserved;
-    };
-    return [{ ...reservation, request }, this.createReservation()];
+  /** True if a folder of the user can grow by so many bytes now. It leaves the cluster's room, as it may share its disk. */
+  hasRoomIn(path: string, { freeBytes }: Pick<DiskSpace, 'freeBytes'>, bytes: number): boolean {
+    const isFull = (): boolean => freeBytes() < bytes + this.givenBytes + marginBytes;
+    if (!isFull()) return true;
+    this.fullFolders.set(path, isFull);
+    return false;
   }
 
   /** The paths of the user's folders that have refused a change, and are still full. */
   listFullFolders(): readonly string[] {
-    for (const [path, other] of this.fullFolders) if (!other.isFull()) this.fullFolders.delete(path);
+    for (const [path, isFull] of this.fullFolders) if (!isFull()) this.fullFolders.delete(path);
     return [...this.fullFolders.keys()];
   }
 

@@ -38,6 +38,8 @@ export interface TlsSide {
   readonly identity?: TlsIdentity | undefined;
   /** The authorities that this end trusts (PEM). A server that has some asks its clients for a certificate. */
   readonly authoritiesPem?: string | undefined;
+  /** Default: both. The site's TLS speaks 1.3 in any case. */
+  readonly onlyVersion?: 'TLSv1.2' | 'TLSv1.3' | undefined;
   /** ALPN, the best first: `h2`, `http/1.1`. */
   readonly protocols?: readonly string[];
 }

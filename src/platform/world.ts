@@ -86,37 +86,6 @@ export class DiskError extends Error {
   }
 }
 
-/** A folder that the user has given to a container. Paths are relative, with `/`. Links are never followed. */
-export interface MachineFolder {
-  /** The name of the file, if the user has given only one. */
-  readonly onlyFile: string | undefined;
-  /** What is free on its disk. Infinity if the system does not tell. */
-  freeBytes(): number;
-  /** Each folder comes before its content. Rejects if there are too many files. */
-  list(): Promise<ReadonlyMap<string, MachineFile>>;
-  read(path: string): Promise<Uint8Array>;
-  /**
-   * Replaces a file in one step, or without bytes makes a folder. Resolves with its new version. Rejects if the system
-   * refuses, or if what is there does not have the `known` version.
-   */
-  write(path: string, bytes: Uint8Array | undefined, known: string | undefined, mode?: number): Promise<string>;
-  /** Creates a symbolic link at a free place. Resolves with its version. Rejects if the system refuses. */
-  link(path: string, target: string): Promise<string>;
-  /** Removes a file, a link or an empty folder, if it still has the `known` version. Never rejects. */
-  remove(path: string, known: string): Promise<void>;
-}
-
-export interface MachineFile {
-  readonly isFolder: boolean;
-  /** Only a symbolic link has one. */
-  readonly linkTarget?: string;
-  readonly sizeBytes: number;
-  readonly modifiedAtMs: number;
-  readonly mode: number;
-  /** Changes when the file does. */
-  readonly version: string;
-}
-
 /** Byte streams on the real machine's loopback, or inside the simulation. */
 export interface Sockets {
   /** Listens on 127.0.0.1. Port 0 picks a free port. remotePort is the other end's port. Rejects with a SocketError. */

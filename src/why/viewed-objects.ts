@@ -180,6 +180,8 @@ export interface HealthView {
   killsOf(pod: Pod): readonly Event[];
   /** The events `Pulling` and `Pulled` of a pod, the newest first. Within one second, `Pulled` counts as newer. */
   pullsOf(pod: Pod): readonly Event[];
+  /** The events in which the lab says that a real node would treat a pod otherwise, the newest first. */
+  differencesOf(pod: Pod): readonly Event[];
   /** The events in which a controller says that it has read an Ingress again, the newest first. */
   syncsOf(ingress: Ingress): readonly Event[];
   /** The Ingresses of all namespaces that have a rule for this host. '' is the host of a rule without one. */

@@ -45,6 +45,12 @@ it('acknowledged writes survive a killed browser, and the lock of a lab does not
   expect(await after.evaluate(async () => [await tab.open(false), await tab.lock()])).toEqual(['opened', 'ok']);
 });
 
+it('a bind mount is one file for the tab and a container', async ({ launch }) => {
+  const page = await openPage(await launch(), (await serveSite()).url);
+  expect(await page.evaluate(() => tab.open(false))).toBe('opened');
+  expect(await page.evaluate(() => tab.useBindMount())).toEqual(['root user container', 0o600, 999]);
+});
+
 it('a tab hands over after its last flush, and a tab that hangs is fenced out', async ({ launch }) => {
   const site = await serveSite();
   const context = await launch();

@@ -86,10 +86,17 @@ it.each([
 });
 
 it.each([
-  ['nginx', 'pgrep sleep', 'pgrep is in the package procps'],
-  ['nicolaka/netshoot', 'iptables -S', 'iptables needs root and the capability NET_ADMIN'],
-  ['alpine', 'echo a | nl -p -ha -bpa | grep 1.a', '-p has no effect'],
+  ['debian', 'echo a | nl -p -ha -bpa | grep 1.a', '-p has no effect'],
   ['alpine', 'vi a b; true', 'opens only the first file, a'],
 ])('in %s, warns of %s', async (image, script, text) => {
   expect(await run(image, script)).toMatchObject({ code: 0, stderr: expect.stringContaining(text) });
+});
+
+it.each([
+  ['iptables -S', 4],
+  ['ipvsadm -Ln', 2],
+  ['nft list ruleset', 1],
+])('%s fails without NET_ADMIN', async (script, code) => {
+  const stderr = expect.stringContaining('(you must be root)');
+  expect(await run('nicolaka/netshoot', script)).toMatchObject({ code, stderr });
 });

@@ -17,11 +17,13 @@ const readOnly: Config = { readOnlyRootFilesystem: true };
 const httpdConf = (text: string): Config => ({
   mounts: [filesMount('/usr/local/apache2/conf', { 'httpd.conf': text })],
 });
-const mpm = 'LoadModule mpm_event_module x\n';
+const mpm = 'LoadModule mpm_event_module modules/mod_mpm_event.so\n';
+const modules = `${mpm}LoadModule unixd_module modules/mod_unixd.so\n`;
 const data = '/var/lib/postgresql/data';
 const prepared = (script: string): Config => ({
   command: ['sh', '-c', `mkdir -p ${data}; cd ${data}; ${script}; exec docker-entrypoint.sh postgres`],
 });
+const unversioned = 'echo 18 > PG_VERSION; touch postgresql.conf';
 /** This lab has no engine, so a PostgreSQL that passes all checks ends here. */
 const reachesEngine = "can't start child processes";
 
@@ -47,10 +49,14 @@ describe('a server starts or fails as its original', () => {
     ['httpd', '(13)Permission denied: AH00099', user(1000)],
     ['httpd', '(30)Read-only file system: AH00099', readOnly],
     ['httpd', 'listens on 0.0.0.0:80', { ...user(1000), ...readOnly, ...emptyDirs('/usr/local/apache2/logs') }],
-    ['httpd', 'listens on 127.0.0.1:81', { ...user(1000), ...httpdConf(`${mpm}Listen 127.0.0.1:81\nPidFile /tmp/p`) }],
+    [
+      'httpd',
+      'listens on 127.0.0.1:81',
+      { ...user(1000), ...httpdConf(`${modules}Listen 127.0.0.1:81\nPidFile /tmp/p`) },
+    ],
     ['httpd', 'No MPM loaded.\nexit 1', httpdConf('Listen 80')],
     ['httpd', '<Directory> was not closed.\nexit 1', httpdConf('<Directory />')],
-    ['httpd', 'ignores Tymeout. On a real cluster this would', httpdConf(`${mpm}Listen 80\nTymeout 1`)],
+    ['httpd', 'AH00136: Server MUST relinquish', httpdConf(`${mpm}Listen 80`)],
     ['httpd', 'Could not open configuration file', emptyDirs('/usr/local/apache2/conf')],
     ['redis:7', 'failed switching to "redis": operation not permitted\nexit 1', only()],
     ['redis:7', "ownership of '.': Operation not permitted\nexit 1", { ...only(), ...emptyDirs('/data') }],
@@ -63,7 +69,7 @@ describe('a server starts or fails as its original', () => {
     ['redis:8', 'listens on', only()],
     ['redis:7', 'listens on', { ...only(), ...user(999), ...readOnly, args: ['--appendonly', 'yes'] }],
     ['redis', 'appendonlydir: Permission denied\nexit 1', { ...user(1000), args: ['--appendonly', 'yes'] }],
-    ['redis', "'maxmemroy 1'\nBad directive or wrong number of arguments\nexit 1", { args: ['--maxmemroy', '1'] }],
+    ['redis', `'maxmemroy "1"'\nBad directive or wrong number of arguments\nexit 1`, { args: ['--maxmemroy', '1'] }],
     ['redis', "'requirepass'\nwrong number of arguments\nexit 1", { args: ['--requirepass'] }],
     ['redis', 'No such file or directory\nexit 1', { args: ['--dir', '/none'] }],
     ['redis', 'bind: Cannot assign requested address', { args: ['--bind', '10.244.9.9'] }],
@@ -84,11 +90,11 @@ describe('a server starts or fails as its original', () => {
     ['postgres:17', 'On a real cluster this would lose the data', emptyDirs('/var/lib/postgresql')],
     ['postgres:18', `${data} (unused mount/volume)`, emptyDirs(data)],
     ['postgres:18', reachesEngine, emptyDirs('/var/lib/postgresql')],
-    ['postgres:16', `wrote the data.\npostgres: this lab ${reachesEngine}`, prepared('echo 18 > PG_VERSION')],
+    ['postgres:16', `wrote the data.\npostgres: this lab ${reachesEngine}`, prepared(unversioned)],
     [
       'postgres:18',
       `at /var/lib/postgresql.\npostgres: this lab ${reachesEngine}`,
-      { ...emptyDirs(data), ...prepared('echo 18 > PG_VERSION') },
+      { ...emptyDirs(data), ...prepared(unversioned) },
     ],
     ['prom/prometheus', 'active query log\nexit 2', user(1000)],
     ['prom/prometheus', 'listens on', readOnly],

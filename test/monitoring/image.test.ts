@@ -23,13 +23,13 @@ describe('the image prom/prometheus', () => {
     const script =
       'prometheus --config.file /in/a.yml --web.console.libraries=/a & sleep 1; kill -HUP $!; sleep 1; kill $!; wait $!; echo $?';
     expect(await play(script, config, 'quay.io/prometheus/prometheus:v2.53.5')).toMatchInlineSnapshot(`
-      "level=INFO msg="This is the lab's own Prometheus. It keeps its samples in memory, not on a disk, and sends nothing to an Alertmanager or to remote storage" version=2.53.5
+      "level=INFO msg="This is the lab's own Prometheus. Its files of samples have their own format, and it sends nothing to an Alertmanager or to remote storage" version=2.53.5
       level=WARN msg="These flags have no effect in the lab" flags=--web.console.libraries
+      level=INFO msg="Start listening for connections" component=web address=0.0.0.0:9090
       level=INFO msg="Loading configuration file" filename=/in/a.yml
       level=WARN msg="The lab's Prometheus does not have remote_write, so this field has no effect"
       level=ERROR msg="Cannot create service discovery" err="unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined" type=kubernetes config=a
       level=INFO msg="Completed loading of configuration file" filename=/in/a.yml
-      level=INFO msg="Start listening for connections" component=web address=0.0.0.0:9090
       level=INFO msg="Server is ready to receive web requests."
       level=INFO msg="Loading configuration file" filename=/in/a.yml
       level=WARN msg="The lab's Prometheus does not have remote_write, so this field has no effect"
@@ -39,6 +39,18 @@ describe('the image prom/prometheus', () => {
       0
       "
     `);
+  });
+
+  it('finds its samples again after a kill, but only in the same data folder', async () => {
+    const config =
+      "global: {scrape_interval: 1s}\nscrape_configs: [{job_name: a, static_configs: [{targets: ['localhost:9090']}]}]";
+    const script = `run() {
+  prometheus --config.file=/in/a.yml --storage.tsdb.path=$1 2>/dev/null & sleep 3
+  wget -qO- "localhost:9090/api/v1/query?query=up&time=$first" | grep -c '"value"'
+  kill -9 $!; wait; sleep 2
+}
+first=$(($(date +%s) + 2)); run a; run a; truncate -s -3 a/samples-00000001; run a; run b`;
+    expect((await play(script, config)).match(/^\d$/gm)).toEqual(['1', '1', '1', '0']);
   });
 
   it('ends with 2 if a flag or its file is wrong', async () => {

@@ -110,7 +110,7 @@ const clientIsReady = 'kubectl wait --for=condition=Ready pod/client';
 it.each([
   ['a mistyped domain', defaultCorefile.replace('kubernetes cluster.local', '%'), 'kubernetes clutser.local'],
   ['no plugin kubernetes', '.:53 {\n%\n}', 'errors'],
-  ['hosts without fallthrough', defaultCorefile.replace('ready', 'hosts {\n%\n}'), '192.0.2.1 a.example'],
+  ['hosts without fallthrough', defaultCorefile.replace('ready', 'ready\nhosts {\n%\n}'), '192.0.2.1 a.example'],
 ])('finds a Corefile with %s', async (_, template, wrong) => {
   await lab.type(`${setCorefile(template.replace('%', wrong))}\n${client}`);
   const { more } = await damage('corefile-no-services', 'With this Corefile, CoreDNS resolves no name of a Service.', [

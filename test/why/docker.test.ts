@@ -761,7 +761,11 @@ it('names a placeholder that an image is built on, in Compose, in Why? and in a 
   await why('', 'Its health check needs the real program');
 
   onTestFinished(async () => void (await run('kubectl delete pod/own svc/own --now')));
-  await run('docker push example.com/own', 'kubectl run own --image=example.com/own --port=3306 --expose');
+  await run(
+    'docker login -u me -p any example.com',
+    'docker push example.com/own',
+    'kubectl run own --image=example.com/own --port=3306 --expose',
+  );
   await awaitAnswer(asking('tcp://own:3306 --from pod/own'), {
     exitCode: 1,
     failsAt: 'Port',

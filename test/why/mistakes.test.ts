@@ -1,4 +1,5 @@
 // @module-tag cpu-bound
+import { ingressClasses } from '../../src/kubernetes/api/index.ts';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { changeFields, stringifyObject } from '../../src/editor/language/index.ts';
@@ -90,7 +91,10 @@ spec:
   ingressClassName: nginx
   rules: [{host: ${host}, http: {paths: [{path: "${path}", pathType: ${type}, backend: {service: {name: backend, port: {number: 8081}}}}]}}]
 `;
-  await clinic.apply(backend + ingress('older', 'a', '/api'));
+  // The webhook refuses these, unless their class is another controller's while they are applied.
+  const otherClass =
+    '---\n{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: nginx}, spec: {controller: a.example/b}}\n';
+  await clinic.apply(backend + otherClass + ingress('older', 'a', '/api'));
   await clinic.lab.advance(2_000);
   await clinic.apply(
     ingress('newer', 'a', '/api') +
@@ -99,6 +103,7 @@ spec:
       ingress('star', 'c', '/*', 'ImplementationSpecific') +
       ingress('unmarked', 'd', '/v[12]'),
   );
+  await clinic.client.resource(ingressClasses).delete({ name: 'nginx' });
   await clinic.lab.advance(8_000);
   const reasons = clinic.keeper.current;
   expect(reasons.map(({ object, id, sentence }) => [object.name, id, say(sentence)])).toEqual([

@@ -321,6 +321,18 @@ describe('a program', () => {
       field: 'Deployment web: spec.template.spec.containers.0.command',
     });
   });
+  it('whose memory limit has the wrong unit', async () => {
+    await clinic.apply(deployment('tiny', 'image: nginx\nresources: {limits: {memory: 128m}}'));
+    await awaitCause(clinic, {
+      id: 'crash-memory',
+      health: 'error',
+      object: 'Pod tiny-…',
+      field: 'Deployment tiny: spec.template.spec.containers.0.resources.limits.memory',
+      fixes: [
+        { change: 'Deployment tiny', set: { 'spec.template.spec.containers.0.resources.limits.memory': '128Mi' } },
+      ],
+    });
+  });
   it('that needs too much memory', async () => {
     await clinic.apply(
       deployment(

@@ -502,6 +502,13 @@ export const wrongManifests: Readonly<Record<string, WrongManifest>> = {
     container: 'image: mysql',
     needsRun,
   },
+  'postgres-setting': {
+    id: 'server-config',
+    sentence: 'The server refuses its configuration.',
+    container: 'image: "postgres:17", args: [-c, ssl=on], env: [{name: POSTGRES_PASSWORD, value: x}]',
+    needsRun,
+    hasNoFix,
+  },
 };
 
 /** The documents of a case. The workload is the last. */

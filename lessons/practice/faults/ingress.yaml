@@ -89,10 +89,11 @@
   kind: Ingress
   field: spec.rules.0.http.paths.0.path
   becomes: "{{was}}(/|$)(.*)"
+  besides: { spec.rules.0.http.paths.0.pathType: ImplementationSpecific }
   look: path
   hint:
     en: "Look at the `path` and the `pathType` of the Ingress `{{name}}`."
     ko: "인그레스 `{{name}}`의 `path`와 `pathType`을 보세요."
   cause:
-    en: "With `pathType: Prefix`, a path is not a regular expression. `{{was}}` already covers all below it."
-    ko: "`pathType: Prefix`에서 경로는 정규 표현식이 아닙니다. `{{was}}`만 적어도 그 아래의 모든 경로가 포함됩니다."
+    en: "Without the annotation `use-regex`, a path is not a regular expression. `{{was}}` already covers all below it."
+    ko: "`use-regex` 어노테이션이 없으면 경로는 정규 표현식이 아닙니다. `{{was}}`만 적어도 그 아래의 모든 경로가 포함됩니다."

@@ -28,7 +28,7 @@ if [ ! -f $config ]; then
       ''|master) ;;
       slave|replica)
         [ -n "$REDIS_MASTER_HOST" ] || fail "A replica needs REDIS_MASTER_HOST."
-        directive "replicaof $REDIS_MASTER_HOST" "\${REDIS_MASTER_PORT_NUMBER:-6379}"
+        directive "slaveof $REDIS_MASTER_HOST" "\${REDIS_MASTER_PORT_NUMBER:-6379}"
         directive masterauth "$(setting REDIS_MASTER_PASSWORD)" ;;
       *) fail "REDIS_REPLICATION_MODE must be master or replica." ;;
     esac

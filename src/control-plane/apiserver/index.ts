@@ -21,11 +21,7 @@
 //   status authorization are not enforced.
 // - A LimitRange without a name is refused; upstream generates a name.
 // - Server-side apply ignores the API version of entries in `managedFields`.
-export {
-  mayWriteApplications,
-  type PortabilityRule,
-  type PortabilityRules,
-} from './admission/index.ts';
+export { mayWriteApplications } from './admission/index.ts';
 export type { Aggregator, BuiltInServer } from './aggregator/index.ts';
 export { Auditor, type AuditPolicy, parseAuditPolicy } from './audit/index.ts';
 export {

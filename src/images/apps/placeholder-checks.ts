@@ -11,7 +11,7 @@ import {
   warnOfMemoryLimit,
   writeErrorIn,
 } from '../../linux/lib/index.ts';
-import { writePidFile } from '../httpd/httpd-config.ts';
+import { writePidFile } from '../httpd/pid-file.ts';
 import { flag } from './web-app.ts';
 
 /** Takes the first steps of the image `name`. Resolves with the one address to listen on, if any. Throws StartFailure. */

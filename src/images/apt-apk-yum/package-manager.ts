@@ -3,7 +3,8 @@ import { fileBytes, type FileSystem, folderName, type Process, warnOfDifference 
 import { type LayerEntry, toNode } from '../image.ts';
 import { defineCommand, printResult, programName, takeStep } from '../../linux/lib/index.ts';
 import { apkFlags, aptFlags, type PackageRequest, plainAptFlag, yumFlags } from './package-flags.ts';
-import { type Manager, findPackage, workingPackages, type SystemPackage, foreignNames } from './packages.ts';
+import { type Manager, findPackage, workingPackages, type SystemPackage } from './packages.ts';
+import { availabilityOf } from './package-names.ts';
 import { confirm } from './confirm.ts';
 import { hasLists, isInstalled, setInstalled, setLists } from './package-state.ts';
 import { refuseAsCalled } from '../refuse-as-called.ts';
@@ -60,10 +61,10 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
   const { files, spec } = process.system;
   const fail = (text: string) =>
     own.startsWith('apt') ? process.complain(`E: ${text}`, 100) : process.complain(`ERROR: ${text}`);
-  const offer = serverText(
+  const offer = () => serverText(
     "This lab's {0} downloads nothing. It can install: {1}.",
     own,
-    workingPackages(manager).join(', '),
+    workingPackages((name) => availabilityOf(process, manager, name) === 'available').join(', '),
   );
   const say = (line: string) => (request.isQuiet ? 0 : printResult(process, line));
   const [action = '', ...names] = request.words.map((arg) => arg.split('=', 1).join(''));
@@ -73,9 +74,9 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
   if (/^(?:(?:auto|dist-?)?clean|autoremove|cache)$/.test(action)) return 0;
   if (action.endsWith('upgrade') || (action === 'update' && manager === 'yum'))
     await confirm(process, manager, request, []);
-  if (['update', 'upgrade', 'dist-upgrade', 'makecache', 'list', 'search'].includes(action)) return say(offer);
+  if (['update', 'upgrade', 'dist-upgrade', 'makecache', 'list', 'search'].includes(action)) return say(offer());
   const adds = action === (own === 'apk' ? 'add' : 'install');
-  if (!adds && !['remove', 'purge', 'del'].includes(action)) return fail(`Invalid operation ${action}\n${offer}`);
+  if (!adds && !['remove', 'purge', 'del'].includes(action)) return fail(`Invalid operation ${action}\n${offer()}`);
   for (const name of adds ? names : []) {
     const language = otherLanguage('package', name);
     if (language !== undefined) return fail(`${name}: ${otherLanguageText(language)}`);
@@ -92,7 +93,7 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
   }
   // `apk del .build-deps` names a group of packages.
   if (adds && missing.length > 0)
-    return fail(`Unable to locate package ${missing.join(', ')}\n${offer}\n${packageGap}`);
+    return fail(`Unable to locate package ${missing.join(', ')}\n${offer()}\n${packageGap}`);
   const refusal = adds ? refusalOf(process, manager, names, changed) : undefined;
   if (refusal !== undefined) return fail(refusal);
   if (!(await confirm(process, manager, request, request.onlyUpgrades ? [] : changed))) return 1;
@@ -129,13 +130,16 @@ function refusalOf(
   added: readonly string[],
 ): string | undefined {
   const isBlind = manager === 'apt' && added.length > 0 && !hasLists(process);
-  const unknown = isBlind ? added : names.filter((name) => foreignNames[manager].test(name));
+  const availability = (name: string) => (isBlind ? 'unknown' : availabilityOf(process, manager, name));
+  const unknown = isBlind ? added : names.filter((name) => availability(name) !== 'available');
   const cause = isBlind
     ? serverText('apt has no lists of packages. Run apt-get update first')
-    : 'the package has another name in this distribution';
+    : serverText('this release of the distribution has no package of that name');
   if (unknown.length === 0) return undefined;
+  const aptText = (name: string) =>
+    availability(name) === 'unknown' ? `Unable to locate package ${name}` : `Package '${name}' has no installation candidate`;
   const text = {
-    apt: unknown.map((name) => `Unable to locate package ${name}`).join('\nE: '),
+    apt: unknown.map(aptText).join('\nE: '),
     apk: `unable to select packages:${unknown.map((name) => `\n  ${name} (no such package):\n    required by: world[${name}]`).join('')}`,
     yum: `Unable to find a match: ${unknown.join(' ')}`,
   }[manager];

@@ -117,10 +117,28 @@ export const foreignNames: Readonly<Record<Manager, RegExp>> = {
   yum: /^(?:build-essential|build-base|py3-pip|bind-tools|iputils-ping|apache2|gettext-base|.+-dev)$/,
 };
 
-/** The packages that work, for messages. */
-export function workingPackages(manager: Manager): readonly string[] {
+const pythonPackage = /^(?:python3?(?:\.\d+)?(?:-(?:pip|venv|full|minimal))?|py3-pip|python-is-python3)$/;
+
+/** The libraries of other languages, documentation and the like. They would double the size of debian-names.json. */
+const unrecordedNames = /^(?:librust-|libghc-|golang-)|-(?:perl|java|ocaml|cil|doc|dbg|cross|ruby|clojure)(?:-|$)/;
+
+const listedNames: ReadonlySet<string> = new Set([
+  ...Object.keys({ ...working, ...placeholders }).flatMap(words),
+  ...librariesAndData,
+  ...['dos2unix', 'busybox-extras', 'tzdata'],
+]);
+
+/** True for the names that debian-names.json covers. After you add a package, run scripts/record-debian-names.ts. */
+export function isRecordedName(name: string): boolean {
+  const isKnown = listedNames.has(name) || pythonPackage.test(name) || withoutEffect.test(name);
+  // apt also takes patterns, and an architecture or a release after the name.
+  return isKnown && /^[a-z0-9.+-]+$/.test(name) && !unrecordedNames.test(name);
+}
+
+/** The packages that work, for messages. Each has the first of its names that is available. */
+export function workingPackages(isAvailable: (name: string) => boolean): readonly string[] {
   return [...Object.keys(working), 'busybox-extras', 'python3', 'python3-pip py3-pip'].flatMap(
-    (names) => names.split(' ').find((name) => !foreignNames[manager].test(name)) ?? [],
+    (names) => names.split(' ').find(isAvailable) ?? [],
   );
 }
 
@@ -128,7 +146,7 @@ export function workingPackages(manager: Manager): readonly string[] {
 export function findPackage(process: Process, name: string, manager: Manager): SystemPackage | undefined {
   const commandsOf = (table: Readonly<Record<string, readonly string[]>>) =>
     Object.entries(table).find(([names]) => names.split(' ').includes(name))?.[1];
-  if (/^(?:python3?(?:\.\d+)?(?:-(?:pip|venv|full|minimal))?|py3-pip|python-is-python3)$/.test(name)) {
+  if (pythonPackage.test(name)) {
     return { files: pythonFiles(process, name), content: `the lab's Python ${pythonVersion}` };
   }
   if (name === 'dos2unix') return { files: { '/usr/bin/dos2unix': dos2unix }, content: "the lab's own dos2unix" };

@@ -22,7 +22,7 @@ export function commandsIn(folder: string, names: readonly string[]): Layer {
 }
 
 const folders: Layer = {
-  '/root/': '',
+  '/root/': { owner: 0, mode: 0o700 },
   '/tmp/': '',
   '/var/log/': '',
   '/var/tmp/': '',

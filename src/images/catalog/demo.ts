@@ -1,6 +1,7 @@
 import type { ImageSpec } from '../image.ts';
 import type { ImageFamily } from '../family.ts';
 import { alpineLayer, baseLayer, busyboxLayer, commandsIn, debianLayer, script } from './base-layers.ts';
+import { httpdConfigFiles } from './httpd-files.ts';
 import { publishedVersions } from './published.ts';
 
 const listening = { exposedPorts: ['8080/tcp'] };
@@ -96,13 +97,6 @@ exec /bin/stress $hogs`),
   },
 ];
 
-const httpdConfig = `ServerRoot "/usr/local/apache2"
-Listen 80
-LoadModule mpm_event_module modules/mod_mpm_event.so
-DocumentRoot "/usr/local/apache2/htdocs"
-DirectoryIndex index.html
-`;
-
 /** The Apache HTTP Server. */
 export const httpdFamily: ImageFamily = {
   repository: 'httpd',
@@ -120,7 +114,7 @@ export const httpdFamily: ImageFamily = {
         '/usr/local/bin/httpd-foreground': { program: 'httpd' },
         ...commandsIn('/usr/local/bin', ['httpd', 'apachectl', 'htpasswd']),
         '/usr/local/apache2/logs/': '',
-        '/usr/local/apache2/conf/httpd.conf': httpdConfig,
+        ...httpdConfigFiles,
         '/usr/local/apache2/htdocs/index.html': '<html><body><h1>It works!</h1></body></html>\n',
       },
     ],

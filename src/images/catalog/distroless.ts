@@ -18,9 +18,9 @@ const nodeLayer: Layer = {
 nobody:x:65534:65534:nobody:/nonexistent:/sbin/nologin
 nonroot:x:${nonrootId}:${nonrootId}:nonroot:/home/nonroot:/sbin/nologin\n`,
   '/etc/group': `root:x:0:\nnobody:x:65534:\ntty:x:5:\nstaff:x:50:\nnonroot:x:${nonrootId}:\n`,
-  '/home/nonroot/': { owner: nonrootId },
+  '/home/nonroot/': { owner: nonrootId, mode: 0o700 },
   '/nodejs/bin/node': { program: 'node' },
-  '/root/': '',
+  '/root/': { owner: 0, mode: 0o700 },
   '/run/': '',
   '/tmp/': '',
   '/var/run': { link: '/run' },

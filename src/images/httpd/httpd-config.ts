@@ -1,118 +1,137 @@
-import { encodeText, serverText } from '../../base/index.ts';
-import { type Process, resolvePath, unlessFileError } from '../../linux/kernel/index.ts';
-import { errnoOf, fileErrorOf, scriptLinesOf, StartFailure } from '../../linux/lib/index.ts';
+import { serverText } from '../../base/index.ts';
+import { type Process, resolvePath } from '../../linux/kernel/index.ts';
+import { accountNames, doWork, StartFailure } from '../../linux/lib/index.ts';
+import { findProblem, type Problem } from './check-directives.ts';
+import { type Directive, includeFile, kindOf, named, parseText, type Reading, setting } from './parse.ts';
+import { readVirtualHosts, type VirtualHost } from './virtual-hosts.ts';
 
-/** What the lab applies of Apache's configuration. */
+/** A whole httpd.conf. */
 export interface HttpdConfig {
-  serverRoot: string;
-  documentRoot: string;
-  pidFile: string;
-  indexes: readonly string[];
-  hasMpm: boolean;
-  readonly listeners: { readonly address: string | undefined; readonly port: number }[];
-  /** The directives that are neither applied nor checked. */
-  readonly ignored: Set<string>;
+  readonly serverRoot: string;
+  /** Unless a directive names another. */
+  readonly documentRoot: string;
+  readonly pidFile: string;
+  readonly listeners: readonly { readonly address: string | undefined; readonly port: number }[];
+  /** The value of the header Server. */
+  readonly product: string;
+  readonly worker: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] };
+  readonly modules: ReadonlySet<string>;
+  /** False if the image has no folder of modules. All of them are then built in. */
+  readonly needsModules: boolean;
+  readonly defines: ReadonlyMap<string, string | undefined>;
+  readonly directives: readonly Directive[];
+  readonly hosts: readonly VirtualHost[];
 }
 
 const listenersMax = 64;
-const ignoredMax = 40;
+const imageRoot = '/usr/local/apache2';
+/** www-data. */
+const usualWorkerId = 33;
+
+/** Apache's last lines if it listens nowhere. */
+export const noSocketsText = 'no listening sockets available, shutting down\nAH00015: Unable to open logs';
 
 /** The settings of a server that has no file for them. */
 export function defaultHttpdConfig(documentRoot: string): HttpdConfig {
   return {
-    serverRoot: '/usr/local/apache2',
+    serverRoot: imageRoot,
     documentRoot,
     pidFile: 'logs/httpd.pid',
-    indexes: ['index.html'],
-    hasMpm: false,
-    listeners: [],
-    ignored: new Set(),
+    listeners: [{ address: undefined, port: 80 }],
+    product: 'Apache/2.4 (Unix)',
+    worker: { uid: usualWorkerId, gid: usualWorkerId, groups: [usualWorkerId] },
+    modules: new Set(),
+    needsModules: false,
+    defines: new Map(),
+    directives: [],
+    hosts: [],
   };
 }
 
 /** Reads httpd.conf, and then the directives of the command line. Throws StartFailure with Apache's messages. */
 export async function readHttpdConfig(process: Process, file: string, more: readonly string[]): Promise<HttpdConfig> {
-  const config = defaultHttpdConfig('/usr/local/apache2/htdocs');
-  const path = resolvePath(config.serverRoot, file);
-  const error = fileErrorOf(() => process.system.files.readFile(path));
-  if (error) throw new StartFailure(`httpd: Could not open configuration file ${path}: ${error.message}`);
-  const sections: { readonly name: string; readonly number: number; readonly isApplied: boolean }[] = [];
-  const syntaxError = (at: number, text: string) =>
-    new StartFailure(`httpd: Syntax error on line ${at} of ${path}: ${text}`);
-  let number = 0;
-  const read = (line: string) => {
-    number++;
-    const [, closes, name] = /^<(\/)?(\w+)/.exec(line) ?? [];
-    const isApplied = sections.at(-1)?.isApplied ?? true;
-    if (name === undefined) {
-      const problem = /^\w/.test(line) && isApplied ? applyDirective(process, config, line) : undefined;
-      if (problem) throw new StartFailure(`AH00526: Syntax error on line ${number} of ${path}:\n${problem}`);
-    } else if (closes === undefined) {
-      const isForDirModule = /^<IfModule\s+dir_module>/i.test(line);
-      sections.push({ name, number, isApplied: isApplied && isForDirModule });
-      if (config.ignored.size < ignoredMax && !isForDirModule) config.ignored.add(`<${name}>`);
-    } else if (sections.pop()?.name.toLowerCase() !== name.toLowerCase())
-      throw syntaxError(number, `</${name}> without matching <${name}> section`);
+  const modules = new Set(['core', 'so']);
+  const given = [...process.args.join(' ').matchAll(/ -D ?(\S+)/g)].map(([, name = '']) => [name, undefined] as const);
+  const reading: Reading = { process, modules, defines: new Map(given), serverRoot: imageRoot, length: 0 };
+  const directives: Directive[] = [];
+  const unreadable = await doWork(process, includeFile(reading, resolvePath(imageRoot, file), directives));
+  if (unreadable !== undefined) throw new StartFailure(`httpd: ${unreadable}`);
+  directives.push(...(await doWork(process, parseText(reading, '-c/-C directives', more.join('\n')))));
+
+  const mpms = [...modules].filter((name) => name.startsWith('mpm_'));
+  if (mpms.length !== 1)
+    throw new StartFailure(
+      `AH00534: httpd: Configuration error: ${mpms.length === 0 ? 'No' : 'More than one'} MPM loaded.`,
+    );
+  const needsModules = kindOf(process, `${imageRoot}/modules`) === 'folder';
+  const around = { modules: needsModules ? modules : undefined, isInSection: false };
+  const problem = (await doWork(process, findProblem(directives, around))) ?? startProblem(reading, directives);
+  if (problem !== undefined) throw syntaxError(problem);
+
+  const { serverRoot, defines } = reading;
+  const usual = defaultHttpdConfig(`${imageRoot}/htdocs`);
+  const listeners = named(directives, 'listen').map(readListener);
+  const hosts = readVirtualHosts(process, serverRoot, directives);
+  if (listeners.length === 0) throw new StartFailure(noSocketsText);
+  if (needsModules) checkModules(reading, directives);
+  return {
+    ...usual,
+    serverRoot,
+    pidFile: setting(directives, 'pidfile') ?? usual.pidFile,
+    listeners,
+    product: /^prod/i.test(setting(directives, 'servertokens') ?? '') ? 'Apache' : usual.product,
+    worker: readWorker(process, directives),
+    modules,
+    needsModules,
+    defines,
+    directives,
+    hosts,
   };
-  for await (const line of scriptLinesOf(process, path)) read(line.slice(0, 8192).trim());
-  for (const line of more) read(line.slice(0, 8192).trim());
-  const open = sections.at(-1);
-  if (open) throw syntaxError(open.number, `${path}:${open.number}: <${open.name}> was not closed.`);
-  // What is missing may be in a file that is not read.
-  if ([...config.ignored].some((name) => /^include/i.test(name))) return config;
-  if (!config.hasMpm) throw new StartFailure('AH00534: httpd: Configuration error: No MPM loaded.');
-  if (config.listeners.length === 0) throw new StartFailure(noSocketsText);
-  return config;
 }
 
-/** Apache's last lines if it listens nowhere. */
-export const noSocketsText = 'no listening sockets available, shutting down\nAH00015: Unable to open logs';
+function syntaxError({ directive: { line, file }, text }: Problem): StartFailure {
+  return new StartFailure(`AH00526: Syntax error on line ${line} of ${file}:\n${text}`);
+}
 
-/** Returns what is wrong with the directive, if anything. */
-function applyDirective(process: Process, config: HttpdConfig, line: string): string | undefined {
-  const expanded = line.replace(
-    /\$\{(\w+)\}/g,
-    (whole, name: string) => process.variable(name)?.slice(0, 256) ?? whole,
-  );
-  const [name = '', ...values] = (expanded.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replace(/^["']|["']$/g, ''));
-  const [value = ''] = values;
-  // A variable that is left may come from Define, which is not applied.
-  switch (value.includes('${') ? '' : name.toLowerCase()) {
-    case 'listen': {
-      const [, address, port] = /^(?:(.+):)?(\d{1,5})$/.exec(value) ?? [];
-      if (port === undefined) return 'Port must be specified';
-      if (config.listeners.push({ address, port: Number(port) }) > listenersMax)
-        return serverText('the lab allows {0} listeners', listenersMax);
-      break;
-    }
-    case 'documentroot':
-      config.documentRoot = resolvePath(config.serverRoot, value);
-      if (unlessFileError(() => process.system.files.find(config.documentRoot))?.node.kind !== 'folder')
-        return `DocumentRoot '${config.documentRoot}' is not a directory, or is not readable`;
-      break;
-    case 'serverroot':
-      config.serverRoot = resolvePath('/', value);
-      break;
-    case 'pidfile':
-      config.pidFile = value;
-      break;
-    case 'directoryindex':
-      config.indexes = values;
-      break;
-    case 'loadmodule':
-      config.hasMpm ||= value.startsWith('mpm_');
-      break;
-    default:
-      if (config.ignored.size < ignoredMax) config.ignored.add(name);
+function startProblem({ process, serverRoot }: Reading, directives: readonly Directive[]): Problem | undefined {
+  const extra = named(directives, 'listen')[listenersMax];
+  if (extra !== undefined) return { directive: extra, text: serverText('the lab allows {0} listeners', listenersMax) };
+  for (const directive of named(directives, 'documentroot')) {
+    const path = resolvePath(serverRoot, directive.args[0] ?? '');
+    if (kindOf(process, path) !== 'folder')
+      return { directive, text: `DocumentRoot '${path}' is not a directory, or is not readable` };
   }
   return undefined;
 }
 
-/** Throws StartFailure with Apache's message if the file can't be written. */
-export function writePidFile(process: Process, program: string, path: string): void {
-  const error = fileErrorOf(() => process.system.files.writeFile(path, encodeText(`${process.pid}\n`)));
-  if (error === undefined) return;
-  throw new StartFailure(
-    `[core:error] (${errnoOf(error)})${error.message}: AH00099: could not create ${path}\n[core:error] AH00100: ${program}: could not log pid to file ${path}`,
-  );
+function readListener({ args }: Directive): HttpdConfig['listeners'][number] {
+  const [, address, port] = /^(?:(.+):)?(\d+)$/.exec(args[0] ?? '') ?? [];
+  return { address: address === '*' || address === '[::]' ? undefined : address, port: Number(port) };
+}
+
+function checkModules({ process, modules, serverRoot }: Reading, directives: readonly Directive[]): void {
+  const fail = (text: string) => new StartFailure(`${text}\nAH00016: Configuration Failed`);
+  const types = resolvePath(serverRoot, setting(directives, 'typesconfig') ?? 'conf/mime.types');
+  if (modules.has('mime') && kindOf(process, types) === undefined)
+    throw fail(`[mime:error] (2)No such file or directory: AH01597: could not open mime types config file ${types}.`);
+  if (!modules.has('unixd'))
+    throw fail(
+      '[core:crit] AH00136: Server MUST relinquish startup privileges before accepting connections.  Please ensure mod_unixd or other system security module is loaded.',
+    );
+}
+
+function readWorker(process: Process, directives: readonly Directive[]): HttpdConfig['worker'] {
+  const names = accountNames(process);
+  const idOf = (kind: 'user' | 'group', code: string, lookUp: (name: string) => number | undefined): number => {
+    const name = setting(directives, kind) ?? 'www-data';
+    // Some of the lab's base images lack these accounts.
+    const id = name.startsWith('#')
+      ? Number(name.slice(1))
+      : (lookUp(name) ?? (name === 'www-data' || name === 'daemon' ? usualWorkerId : undefined));
+    if (id === undefined) throw new StartFailure(`${code}: httpd: bad ${kind} name ${name}`);
+    return id;
+  };
+  const uid = idOf('user', 'AH00543', (name) => names.account(name)?.uid);
+  const gid = idOf('group', 'AH00544', (name) => names.gid(name));
+  return { uid, gid, groups: [gid] };
 }

@@ -6,17 +6,17 @@ import type { Exchange } from './exchange.ts';
 import { besideConfig } from './invocation.ts';
 import { findFile, workerMayRead } from './static-files.ts';
 import { logRequestError } from './logs.ts';
-import type { Outcome } from './error-pages.ts';
+import type { Verdict } from './error-pages.ts';
 import { credentials, fill } from './variables.ts';
 
 /** The file is read for each request. */
 const userFileBytesMax = 1024 * 1024;
 
-/** `auth_basic`. Resolves with undefined if the request may go on. */
-export async function checkPassword(exchange: Exchange): Promise<Outcome | undefined> {
+/** `auth_basic`. */
+export async function checkPassword(exchange: Exchange): Promise<Verdict> {
   const realm = await fill(exchange, setting(exchange.block, 'auth_basic') ?? 'off');
   const given = setting(exchange.block, 'auth_basic_user_file');
-  if (realm === 'off' || given === undefined) return undefined;
+  if (realm === 'off' || given === undefined) return 'unguarded';
   const path = besideConfig(exchange.process, given);
   const refusal = { status: 401, headers: [['WWW-Authenticate', `Basic realm="${realm}"`]] } as const;
   const [user, password = ''] = credentials(exchange) ?? [];
@@ -33,7 +33,7 @@ export async function checkPassword(exchange: Exchange): Promise<Outcome | undef
   const lines = decodeText(fileBytes(file).subarray(0, userFileBytesMax)).split(/\r?\n/);
   const kept = lines.find((line) => line.startsWith(`${user}:`))?.split(':')[1];
   const hash = kept === undefined ? undefined : await hashLike(exchange, kept, password);
-  if (kept !== undefined && hash === kept) return undefined;
+  if (kept !== undefined && hash === kept) return 'allowed';
   exchange.finding ??= { reason: 'BadCredentials' };
   const problem =
     hash === undefined

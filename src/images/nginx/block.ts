@@ -4,7 +4,7 @@ import { splitLocation } from './check-directive.ts';
 import { configError } from './config-error.ts';
 import { type Directive, type Pattern, readPattern } from './parse.ts';
 
-/** What stands between the braces of `http`, `server`, `location` or `if`. */
+/** What stands between the braces of `http`, `server`, `location`, `if` or `limit_except`. */
 export interface Block {
   readonly outer: Block | undefined;
   readonly kind: string;
@@ -16,6 +16,10 @@ export interface Block {
   readonly locations: readonly Block[];
   /** The `allow` and `deny` directives in their order, or those of the outer block. */
   readonly access: readonly AccessRule[];
+  /** The same for `set_real_ip_from`. */
+  readonly trustedProxies: readonly AccessRule[];
+  /** The block of `limit_except`, which counts instead for all methods but these. */
+  readonly limited: { readonly exceptMethods: readonly string[]; readonly block: Block } | undefined;
   /** The directives of nginx's rewrite module. They run in their order, and are not inherited. */
   readonly script: readonly Step[];
 }
@@ -47,6 +51,8 @@ export const emptyBlock: Block = {
   directives: new Map(),
   locations: [],
   access: [],
+  trustedProxies: [],
+  limited: undefined,
   script: [],
 };
 
@@ -60,10 +66,23 @@ export function setting(block: Block, name: string): string | undefined {
   return inherited(block, name).at(-1)?.args[0];
 }
 
-/** The arguments of a directive that only an `if` inherits. */
+/** The arguments of all directives of a name, which may be inherited. */
+export function wordsOf(block: Block, name: string): readonly string[] {
+  return inherited(block, name).flatMap(({ args }) => args);
+}
+
+const patterns = new WeakMap<Directive, Pattern>();
+
+/** The regular expression with which a `proxy_redirect` or a `proxy_cookie_…` begins, if it has one. */
+export function patternOf(directive: Directive): Pattern | undefined {
+  return patterns.get(directive);
+}
+
+/** The arguments of a directive that only an `if` inherits. `limit_except` inherits `proxy_pass` too. */
 export function own(block: Block, name: string): readonly string[] | undefined {
   const args = block.directives.get(name)?.at(-1)?.args;
-  return args ?? (block.kind === 'if' && block.outer !== undefined ? own(block.outer, name) : undefined);
+  const inherits = block.kind === 'if' || (block.kind === 'limit_except' && name === 'proxy_pass');
+  return args ?? (inherits && block.outer !== undefined ? own(block.outer, name) : undefined);
 }
 
 /** Reads a block with its locations. Throws NginxConfigError. */
@@ -72,7 +91,8 @@ export function* readBlock(head: Directive, outer: Block, memory: PatternMemory)
   const locations: Block[] = [];
   const script: Step[] = [];
   const access = (head.block ?? []).filter(({ name }) => name === 'allow' || name === 'deny').map(readAccess);
-  const block: Block = {
+  const proxies = (head.block ?? []).filter(({ name }) => name === 'set_real_ip_from').map(readAccess);
+  const block: { -readonly [Key in keyof Block]: Block[Key] } = {
     ...outer,
     ...(head.name === 'location' ? readPlace(head, memory) : {}),
     outer,
@@ -81,11 +101,18 @@ export function* readBlock(head: Directive, outer: Block, memory: PatternMemory)
     locations,
     script,
     access: access.length > 0 ? access : outer.access,
+    trustedProxies: proxies.length > 0 ? proxies : outer.trustedProxies,
+    limited: undefined,
   };
   const paths = new Set<string>();
   for (const directive of head.block ?? []) {
-    const { name } = directive;
-    if (name === 'location') {
+    const { name, args } = directive;
+    if (/^proxy_(?:redirect|cookie_)/.test(name)) preparePattern(directive, memory);
+    if (name === 'limit_except') {
+      const methods = args.map((method) => method.toUpperCase());
+      const exceptMethods = methods.includes('GET') ? [...methods, 'HEAD'] : methods;
+      block.limited = { exceptMethods, block: yield* readBlock(directive, block, memory) };
+    } else if (name === 'location') {
       const location = yield* readBlock(directive, block, memory);
       const key = `${location.modifier === '='} ${location.path}`;
       if (location.pattern === undefined && !location.path.startsWith('@')) {
@@ -105,6 +132,12 @@ export function* readBlock(head: Directive, outer: Block, memory: PatternMemory)
   }
   yield;
   return block;
+}
+
+function preparePattern(directive: Directive, memory: PatternMemory): void {
+  const [, sign, text = ''] = /^(~\*?)(.*)/s.exec(directive.args[0] ?? '') ?? [];
+  const ignoresCase = sign === '~*' || /_(?:domain|flags)$/.test(directive.name);
+  if (sign !== undefined) patterns.set(directive, readPattern(text, ignoresCase, directive, memory));
 }
 
 function readPlace(directive: Directive, memory: PatternMemory): Pick<Block, 'modifier' | 'path' | 'pattern'> {

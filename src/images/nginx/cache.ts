@@ -3,7 +3,7 @@ import { concatBytes, decodeHex, encodeText } from '../../base/index.ts';
 import { md5 } from '../../platform/index.ts';
 import { FileError } from '../../linux/kernel/index.ts';
 import { type ClientRequest, HttpProtocolError, type HttpResponse } from '../../linux/lib/index.ts';
-import { type Block, inherited, setting } from './block.ts';
+import { type Block, inherited, setting, wordsOf } from './block.ts';
 import type { CacheZone, Entry } from './cache-zone.ts';
 import { describeFileError } from './config-error.ts';
 import { readMs } from './units.ts';
@@ -39,6 +39,7 @@ export async function throughCache(
   const setCacheStatus = (status: string) => variables.set('upstream_cache_status', status);
   const answer = (status: string, found: Entry): HttpResponse => {
     setCacheStatus(status);
+    exchange.isPassedOn = false;
     return { ...found, body: '', stream: once(found.body), streamBytes: found.body.length };
   };
   if (entry !== undefined && process.system.nowMs() < entry.validUntilMs) return answer('HIT', entry);
@@ -60,6 +61,7 @@ export async function throughCache(
   const nowMs = process.system.nowMs();
   const validMs = validMsOf(block, response, nowMs);
   if (!(validMs > 0) || (await isAnyTrue(exchange, 'proxy_no_cache'))) return response;
+  exchange.isPassedOn = false;
   const { status, statusText = '', headers: kept = [] } = response;
   const variant = variantOf(exchange, key, response);
   return passOnAndKeep(exchange, response, (body) => {
@@ -155,10 +157,6 @@ async function passOnAndKeep(
 async function isAnyTrue(exchange: Exchange, name: string): Promise<boolean> {
   for (const word of wordsOf(exchange.block, name)) if (!['', '0'].includes(await fill(exchange, word))) return true;
   return false;
-}
-
-function wordsOf(block: Block, name: string): readonly string[] {
-  return inherited(block, name).flatMap(({ args }) => args);
 }
 
 async function* once(bytes: Uint8Array): AsyncIterable<Uint8Array> {

@@ -1,32 +1,21 @@
 // The checks that compare directives with each other, and the warnings about what the lab's nginx ignores.
 import { serverText } from '../../base/index.ts';
-import { words, type Work } from '../../linux/lib/index.ts';
+import type { Work } from '../../linux/lib/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { checkVariables } from './check-variables.ts';
 import { configError, located, NginxConfigError } from './config-error.ts';
 import { isOlderThan } from './invocation.ts';
 import { type Directive, flatten } from './parse.ts';
 import { readListen } from './servers.ts';
+import { notedDirectives } from './support.ts';
 
-/** These would change an answer, unless they are `off`. Directives that only tune nginx are not listed. */
-const ignored =
-  words(`add_after_body add_before_body add_header_inherit add_trailer auth_request autoindex_format charset
-  dav_methods disable_symlinks early_hints empty_gif flv geo gunzip gzip_static http2 http3 least_time limit_conn
-  limit_except limit_rate limit_req load_module mail mirror mp4 proxy_bind proxy_cache_background_update proxy_cache_lock
-  proxy_cache_min_uses proxy_cache_revalidate proxy_cookie_domain proxy_cookie_flags proxy_cookie_path proxy_method
-  proxy_pass_header proxy_set_body proxy_ssl_certificate proxy_ssl_name proxy_ssl_verify proxy_store random_index
-  recursive_error_pages satisfy secure_link secure_link_secret server_name_in_redirect set_real_ip_from slice
-  split_clients ssi ssl ssl_ciphers ssl_crl ssl_protocols ssl_reject_handshake ssl_dhparam ssl_trusted_certificate
-  ssl_password_file stream sub_filter userid valid_referers`);
-const ignoredWhenOff = words('etag merge_slashes proxy_pass_request_body proxy_pass_request_headers');
 const warningsMax = 50;
+const deprecatedHttp2 = 'the "listen ... http2" directive is deprecated, use the "http2" directive instead';
 
 /** Throws NginxConfigError. Returns the warnings for the log. */
 export function* checkConfig(process: Process, top: readonly Directive[]): Work<readonly string[]> {
   const all = flatten(top);
   const named = (name: string) => all.filter((each) => each.name === name);
-  const [unknown] = named(isOlderThan(process, 25, 1) ? 'http2' : 'ssl');
-  if (unknown !== undefined) throw configError(`unknown directive "${unknown.name}"`, unknown);
   refuseRepeats(named('upstream'), 'duplicate upstream');
   refuseRepeats(named('log_format'), 'duplicate "log_format" name', ['combined']);
   for (const map of named('map')) checkMap(map);
@@ -36,6 +25,9 @@ export function* checkConfig(process: Process, top: readonly Directive[]): Work<
   const lacksHttp11 = isOlderThan(process, 29, 7) && !named('proxy_http_version').some(({ args }) => args[0] === '1.1');
   const upgrade = named('proxy_set_header').find(({ args }) => lacksHttp11 && args[0]?.toLowerCase() === 'upgrade');
   return [
+    ...named('listen')
+      .filter(({ args }) => args.includes('http2') && !isOlderThan(process, 25, 1))
+      .map((listen) => located(deprecatedHttp2, listen)),
     ...ignoredWarnings(all),
     ...(emptyVariables.length === 0
       ? []
@@ -61,9 +53,8 @@ function ignoredWarnings(all: readonly Directive[]): Iterable<string> {
   const warnings = new Map<string, string>();
   for (const directive of all) {
     const { name, args } = directive;
-    const isIgnored = (args[0] === 'off' ? ignoredWhenOff : ignored).includes(name);
-    const word =
-      name === 'listen' ? args.find((arg) => /^(?:http2|quic|proxy_protocol|unix:.*)$/.test(arg)) : isIgnored && name;
+    const isIgnored = args[0] !== 'off' && notedDirectives.includes(name);
+    const word = name === 'listen' ? args.find((arg) => arg === 'http2' || arg === 'quic') : isIgnored && name;
     if (word && !warnings.has(word))
       warnings.set(
         word,

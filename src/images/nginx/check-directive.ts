@@ -1,5 +1,6 @@
 // What nginx checks as soon as it has read a directive. nginx: ngx_conf_handler.
-import { ownValue, serverText } from '../../base/index.ts';
+import { ownValue } from '../../base/index.ts';
+import type { Process } from '../../linux/kernel/index.ts';
 import { type Syntax, syntaxesOf } from './directives.ts';
 import { readBytes, readExpires, readMs } from './units.ts';
 
@@ -15,8 +16,14 @@ export interface Scope {
 type Problem = string | undefined;
 
 /** Says in nginx's words why a directive is wrong. Returns undefined if it is right. */
-export function directiveProblem(name: string, args: readonly string[], hasBlock: boolean, scope: Scope): Problem {
-  const forms = syntaxesOf(name);
+export function directiveProblem(
+  process: Process,
+  name: string,
+  args: readonly string[],
+  hasBlock: boolean,
+  scope: Scope,
+): Problem {
+  const forms = syntaxesOf(process, name);
   if (forms.length === 0) return `unknown directive "${name}"`;
   const syntax = forms.find(({ contexts }) => contexts.includes(scope.context));
   if (syntax === undefined) return `"${name}" directive is not allowed here`;
@@ -25,8 +32,6 @@ export function directiveProblem(name: string, args: readonly string[], hasBlock
   if (args.length < syntax.argsMin || args.length > syntax.argsMax)
     return `invalid number of arguments in "${name}" directive`;
   if (!syntax.mayRepeat && scope.seen.has(name)) return `"${name}" directive is duplicate`;
-  if (name.endsWith('_pass') && name !== 'proxy_pass')
-    return serverText('"{0}" is not available in the lab\'s nginx: it speaks only HTTP, use "proxy_pass"', name);
   return typeProblem(name, args, syntax) ?? ownValue(checks, name)?.(args, scope);
 }
 
@@ -118,7 +123,8 @@ const checks: Readonly<Record<string, (args: readonly string[], scope: Scope) =>
     ),
   limit_req: (args) =>
     mismatch(args, /^(?:zone=|burst=|delay=|nodelay$)/) ??
-    mismatch(args, /^(?!burst=)|=\d+$/, 'invalid burst value') ??
+    mismatch(args, /^(?!burst=)|=0*[1-9]\d*$/, 'invalid burst value') ??
+    mismatch(args, /^(?!delay=)|=0*[1-9]\d*$/, 'invalid delay value') ??
     unless(
       args.some((arg) => arg.startsWith('zone=')),
       '"limit_req" must have "zone" parameter',
@@ -126,7 +132,14 @@ const checks: Readonly<Record<string, (args: readonly string[], scope: Scope) =>
   limit_req_zone: ([, ...options]) =>
     mismatch(options, /^(?:zone|rate)=/) ??
     mismatch(options, /^rate=|:\d+[km]?$/i, 'invalid zone size') ??
-    mismatch(options, /^zone=|=\d+(?:r\/[sm])?$/, 'invalid rate'),
+    mismatch(options, /^zone=|=0*[1-9]\d*(?:r\/[sm])?$/, 'invalid rate'),
+  limit_conn: (args) => mismatch(args.slice(1), /^0*[1-9]\d*$/, 'invalid number of connections'),
+  limit_conn_zone: (args) =>
+    mismatch(args.slice(1), /^zone=/) ?? mismatch(args.slice(1), /:\d+[km]?$/i, 'invalid zone size'),
+  limit_req_status: statusProblem,
+  limit_conn_status: statusProblem,
+  sub_filter: ([text]) => unless(text !== '', 'empty search pattern'),
+  auth_request_set: (args) => mismatch(args.slice(0, 1), /^\$/, 'invalid variable name'),
   ssl_session_cache: (args) =>
     mismatch(args, /^(?:off|none|builtin(?::\d+)?|shared:[^:]+:\d+[kKmM]?)$/, 'invalid session cache'),
   map: (args) => mismatch(args.slice(1), /^\$/, 'invalid variable name'),
@@ -161,6 +174,10 @@ const checks: Readonly<Record<string, (args: readonly string[], scope: Scope) =>
     );
   },
 };
+
+function statusProblem([status = '']: readonly string[]): Problem {
+  return unless(/^[45]\d\d$/.test(status), 'value must be between 400 and 599');
+}
 
 function locationProblem(args: readonly string[], scope: Scope): Problem {
   const { modifier, path } = splitLocation(args);

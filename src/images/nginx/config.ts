@@ -1,6 +1,8 @@
 import { serverText } from '../../base/index.ts';
 import { findInImage, nodeBelow, type Process } from '../../linux/kernel/index.ts';
+import type { Cidr } from '../../linux/kernel/net/index.ts';
 import { PatternMemory, type Work } from '../../linux/lib/index.ts';
+import { readAccessRule } from './access.ts';
 import { type Block, emptyBlock, readBlock, setting } from './block.ts';
 import { CacheZone } from './cache-zone.ts';
 import { readBytes } from './units.ts';
@@ -35,12 +37,16 @@ export interface Config {
   readonly warnings: readonly string[];
 }
 
-/** One `map SOURCE $variable { }` block. */
+/** One `map SOURCE $variable { }` or `geo $variable { }` block. */
 export interface VariableMap {
   readonly source: string;
   /** By the source in lower case. */
   readonly values: ReadonlyMap<string, string>;
   readonly patterns: readonly (readonly [Pattern, string])[];
+  /** With `hostnames`, the keys of `values` may have wildcards. */
+  readonly hasHostNames?: boolean;
+  /** Of `geo`: the narrowest first. */
+  readonly networks?: readonly { readonly range: Cidr; readonly value: string }[];
   readonly fallback: string;
 }
 
@@ -123,6 +129,7 @@ export function* loadConfig(process: Process, top: readonly Directive[]): Work<C
   const named = (name: string) => http.directives.get(name) ?? [];
   const maps = new Map<string, VariableMap>();
   for (const map of named('map')) maps.set(map.args[1]?.slice(1).toLowerCase() ?? '', yield* readMap(map, memory));
+  for (const geo of named('geo')) maps.set(geo.args.at(-1)?.slice(1).toLowerCase() ?? '', readGeo(geo));
   const logFormats = new Map([
     ['combined', { text: combined, escape: 'default' }],
     ...named('log_format').map(readFormat),
@@ -220,10 +227,28 @@ function* readMap({ args: [source = ''], block = [] }: Directive, memory: Patter
   for (const line of block) {
     const { name, args: [value = ''] = [] } = line;
     const [sign] = /^~\*?/.exec(name) ?? [];
+    if (line.args.length === 0) continue;
     if (name === 'default') fallback = value;
     else if (sign === undefined) values.set(name.replace(/^\\/, '').toLowerCase(), value);
     else patterns.push([readPattern(name.slice(sign.length), sign === '~*', line, memory), value]);
     if (sign !== undefined) yield;
   }
-  return { source, values, patterns, fallback };
+  const hasHostNames = block.some(({ name, args }) => name === 'hostnames' && args.length === 0);
+  return { source, values, patterns, hasHostNames, fallback };
+}
+
+function readGeo({ args, block = [] }: Directive): VariableMap {
+  const networks = block.flatMap((line) => {
+    const rule = readAccessRule(true, line.name === 'default' ? '0.0.0.0/0' : line.name);
+    if (rule === undefined || rule.range === 'all') throw configError(`invalid network "${line.name}"`, line);
+    return rule.range === undefined ? [] : [{ range: rule.range, value: line.args[0] ?? '' }];
+  });
+  const sizeOf = ({ range }: { range: Cidr }) => range.last - range.first;
+  return {
+    source: args.at(-2) ?? '$remote_addr',
+    values: new Map(),
+    patterns: [],
+    networks: networks.toReversed().sort((a, b) => sizeOf(a) - sizeOf(b)),
+    fallback: block.findLast(({ name }) => name === 'default')?.args[0] ?? '',
+  };
 }

@@ -40,11 +40,11 @@ export function logError(
 }
 
 /** Logs why a request has failed. */
-export function logRequestError(exchange: Exchange, message: string, upstream?: string): void {
+export function logRequestError(exchange: Exchange, message: string, upstream?: string, level = 'error'): void {
   const { process, config, number, request, server } = exchange;
-  const where = `client: ${request.remoteIp}, server: ${server.names[0]?.text ?? ''}, request: "${request.head.startLine}"`;
+  const where = `client: ${exchange.clientIp}, server: ${server.names[0]?.text ?? ''}, request: "${request.head.startLine}"`;
   const to = upstream === undefined ? '' : `, upstream: "${upstream}"`;
-  logError(process, config, 'error', `*${number} ${message}, ${where}${to}, host: "${request.header('host') ?? ''}"`);
+  logError(process, config, level, `*${number} ${message}, ${where}${to}, host: "${request.header('host') ?? ''}"`);
 }
 
 async function logExchange(exchange: Exchange): Promise<void> {

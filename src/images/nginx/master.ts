@@ -8,15 +8,17 @@ import {
   errorText,
   httpDate,
   type HttpRequest,
+  type HttpResponse,
   type HttpServer,
   serveHttp,
   type Work,
 } from '../../linux/lib/index.ts';
-import { setting } from './block.ts';
+import { headerOf } from '../response-headers.ts';
+import { type Block, setting } from './block.ts';
 import { checkConfig } from './check-config.ts';
 import { type Config, defaultConfig, loadConfig } from './config.ts';
 import { NginxConfigError } from './config-error.ts';
-import { errorPage } from './error-pages.ts';
+import { errorPage, productName } from './error-pages.ts';
 import { type Exchange, newExchange } from './exchange.ts';
 import { version } from './invocation.ts';
 import { logAccess, logError } from './logs.ts';
@@ -130,6 +132,7 @@ export function createListeners(
 ): (config: Config) => void {
   const ports = new Set<number>();
   const exchanges = new WeakMap<HttpRequest, Exchange>();
+  const blocks = new WeakMap<HttpResponse, Block>();
   let requests = 0;
   const serve = (port: number, address: string) =>
     serveHttp(process, port, {
@@ -141,10 +144,13 @@ export function createListeners(
       tls: () => certificateChooser(current(), port),
       bodyBytesMax: () => current().bodyBytesMax,
       onBodyTooLarge: (head, remoteIp) => reportLargeBody(process, current().http, head, remoteIp),
-      commonHeaders: () => [
-        ['Server', setting(current().http, 'server_tokens') === 'off' ? 'nginx' : `nginx/${version(process)}`],
-        ['Date', httpDate(process.system.nowMs())],
-      ],
+      commonHeaders: (response) =>
+        (
+          [
+            ['Server', productName(process, blocks.get(response) ?? current().http)],
+            ['Date', httpDate(process.system.nowMs())],
+          ] as const
+        ).filter(([name]) => headerOf(response, name.toLowerCase()) === undefined),
       handle: async (request) => {
         const config = current();
         if (workerFailure(process, config) !== undefined) {
@@ -155,7 +161,9 @@ export function createListeners(
         const server = await pickServer(process, config, port, request);
         const exchange = newExchange({ process, config, server, port, request, number: ++requests });
         exchanges.set(request, exchange);
-        return respond(exchange);
+        const response = await respond(exchange);
+        blocks.set(response, exchange.block);
+        return response;
       },
       errorResponse: (status) => errorPage(process, current().http, status),
       onServed: (request, { status }, bodyBytes, remoteIp) => {

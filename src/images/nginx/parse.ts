@@ -12,6 +12,7 @@ import { directiveProblem, type Scope } from './check-directive.ts';
 import { configError, NginxConfigError, type Place, systemCall } from './config-error.ts';
 import { besideConfig, configPath, nginxOptions } from './invocation.ts';
 import { type Cursor, readStatement } from './scanner.ts';
+import { refusalOf } from './support.ts';
 
 export interface Directive {
   readonly name: string;
@@ -24,12 +25,23 @@ export interface Directive {
 }
 
 /** A regular expression, which is compiled when it is first needed. */
-export type Pattern = (process: Process) => Promise<Expression>;
+export interface Pattern {
+  (process: Process): Promise<Expression>;
+  /** For each group, from the first on: its name in lower case, or ''. */
+  readonly groupNames: readonly string[];
+}
+
+/** An escape, a set, or the start of a group that captures, such as `(` or `(?<name`. */
+const patternPart = /\\.|\[\^?\]?(?:\\.|[^\]\\])*\]|\((?:\?P?[<'](\w+)|(?!\?))/gs;
 
 /** Reads a regular expression of a directive. Throws NginxConfigError. */
 export function readPattern(text: string, ignoresCase: boolean, directive: Directive, memory: PatternMemory): Pattern {
   try {
-    return prepareExpression(text, { syntax: 'perl', ignoresCase, memory });
+    const compile = prepareExpression(text, { syntax: 'perl', ignoresCase, memory });
+    const groups = [...text.matchAll(patternPart)].filter(([part]) => part.startsWith('('));
+    return Object.assign((process: Process) => compile(process), {
+      groupNames: groups.map(([, name = '']) => name.toLowerCase()),
+    });
   } catch (error) {
     if (!(error instanceof PatternError)) throw error;
     throw configError(`pcre2_compile() failed: ${error.message} in "${text}"`, directive);
@@ -38,8 +50,6 @@ export function readPattern(text: string, ignoresCase: boolean, directive: Direc
 
 /** Blocks whose lines are data, not directives. */
 const tables: ReadonlySet<string> = new Set(['types', 'map', 'geo', 'split_clients', 'charset_map']);
-/** Blocks that the lab neither checks nor uses. */
-const skipped: ReadonlySet<string> = new Set(['stream', 'mail']);
 const includeDepthMax = 50;
 /** For all included files together, each time that they are included. Files can double each other's size. */
 const includedLengthMax = 4 * 1024 * 1024;
@@ -105,7 +115,7 @@ function* parseBlock(reading: Reading, cursor: Cursor, into: OpenBlock, until: '
     if (name === undefined)
       throw configError(end === '}' ? 'unexpected "}"' : 'unexpected end of file, expecting "}"', cursor);
     const place = { file: cursor.file, line: cursor.line };
-    const problem = reading.isIngress ? undefined : statementProblem(name, args, end === '{', into);
+    const problem = reading.isIngress ? undefined : statementProblem(reading.process, name, args, end === '{', into);
     if (problem !== undefined) throw configError(problem, place);
     into.seen.add(name);
     reading.isIngress ||= name === 'lab_check_endpoints';
@@ -124,23 +134,32 @@ function* parseInner(
 ): Work<readonly Directive[]> {
   if (++reading.blockDepth > blockDepthMax)
     throw new NginxConfigError(`too many blocks in one another in ${cursor.file}`);
-  const context = skipped.has(outer.context) ? outer.context : name === 'if' ? `${outer.context}-if` : name;
+  const context = name === 'if' ? `${outer.context}-if` : name;
   const inner: OpenBlock = { context, args, seen: new Set(), directives: [] };
   yield* parseBlock(reading, cursor, inner, '}');
   reading.blockDepth--;
-  return skipped.has(context) ? [] : inner.directives;
+  return inner.directives;
 }
 
-function statementProblem(name: string, args: readonly string[], hasBlock: boolean, scope: Scope): string | undefined {
-  if (skipped.has(scope.context)) return undefined;
-  if (tables.has(scope.context)) {
-    if (hasBlock) return 'unexpected "{"';
-    const isValid = scope.context !== 'map' || args.length === 1 || name === 'hostnames' || name === 'volatile';
-    return isValid ? undefined : 'invalid number of the map parameters';
+function statementProblem(
+  process: Process,
+  name: string,
+  args: readonly string[],
+  hasBlock: boolean,
+  scope: Scope,
+): string | undefined {
+  const { context } = scope;
+  if (tables.has(context) && hasBlock) return 'unexpected "{"';
+  if (name === 'include') {
+    if (hasBlock) return 'directive "include" is not terminated by ";"';
+    return args.length === 1 ? undefined : 'invalid number of arguments in "include" directive';
   }
-  if (name !== 'include') return directiveProblem(name, args, hasBlock, scope);
-  if (hasBlock) return 'directive "include" is not terminated by ";"';
-  return args.length === 1 ? undefined : 'invalid number of arguments in "include" directive';
+  if (context === 'stream' || context === 'mail') return refusalOf(name, args, scope);
+  if (!tables.has(context))
+    return directiveProblem(process, name, args, hasBlock, scope) ?? refusalOf(name, args, scope);
+  if (context !== 'map' && context !== 'geo') return undefined;
+  const isValid = args.length === 1 || name === 'hostnames';
+  return refusalOf(name, args, scope) ?? (isValid ? undefined : `invalid number of the ${context} parameters`);
 }
 
 function* include(reading: Reading, pattern: string, into: OpenBlock, place: Place): Work<void> {

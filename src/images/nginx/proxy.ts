@@ -1,4 +1,4 @@
-import { createDeferred } from '../../base/index.ts';
+import { createDeferred, encodeText } from '../../base/index.ts';
 import { NetworkError, NoEndpointsError } from '../../linux/kernel/net/index.ts';
 import { TlsError } from '../../platform/index.ts';
 import {
@@ -14,19 +14,22 @@ import {
   rawHeaders,
   sendRequest,
 } from '../../linux/lib/index.ts';
-import { inherited, setting } from './block.ts';
+import { withHeaders } from '../response-headers.ts';
+import { inherited, setting, wordsOf } from './block.ts';
 import { throughCache } from './cache.ts';
 import { takeConnections } from './connections.ts';
 import { readMs } from './units.ts';
-import { encodePath, type Exchange } from './exchange.ts';
+import { encodePath } from '../encode-path.ts';
+import type { Exchange } from './exchange.ts';
 import { logRequestError } from './logs.ts';
-import { absoluteUrl, type Outcome, withHeaders } from './error-pages.ts';
+import type { Outcome } from './error-pages.ts';
+import { type DefaultRedirect, rewriteHeaders } from './proxy-response.ts';
 import { implicitUpstreamKey } from './resolve-names.ts';
 import { type Peer, type Upstream, UpstreamError } from './upstream.ts';
 import { cookie, fill } from './variables.ts';
 
 const notForwarded = /^(?:connection|keep-alive|transfer-encoding|content-length|host|upgrade|te|expect)$/;
-const notReturned = /^(?:connection|keep-alive|transfer-encoding|content-length|server|date)$/;
+const notReturned = /^(?:connection|keep-alive|transfer-encoding|content-length)$/;
 
 /** Passes a request on as `proxy_pass` says, and returns the answer. */
 export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> {
@@ -39,15 +42,17 @@ export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> 
   if (!takeConnections(exchange)) return { status: 500 };
   const hasPath = /^https?:\/\/[^/]+\//i.test(text);
   const hasVariables = text !== pass;
-  exchange.variables.set('proxy_host', hostOf(url));
+  const { block, variables } = exchange;
+  variables.set('proxy_host', hostOf(url)).set('proxy_port', String(url.port));
+  const body = await requestBody(exchange);
   const request: ClientRequest = {
-    method: exchange.method,
+    method: await fill(exchange, setting(block, 'proxy_method') ?? exchange.method),
     host: url.host,
     port: url.port,
     target: hasPath && hasVariables ? url.target : targetOf(exchange, hasPath ? url.target : undefined),
-    headers: await requestHeaders(exchange, url),
-    body: exchange.request.body,
-    tls: url.scheme === 'https' ? {} : undefined,
+    headers: await requestHeaders(exchange, url, body),
+    body,
+    tls: url.scheme === 'https' ? { serverName: await serverName(exchange, url) } : undefined,
     client: `${exchange.request.remoteIp}:${exchange.request.remotePort}`,
   };
   exchange.backendTarget = request.target;
@@ -59,10 +64,10 @@ export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> 
       : askUpstream(exchange, upstream, sent);
   try {
     const origin = /^\w+:\/\/[^/?]*/.exec(text)?.[0] ?? '';
-    const response = withoutHidden(exchange, await throughCache(exchange, origin, request, send));
-    return {
-      response: hasVariables ? response : withOwnLocation(exchange, response, hasPath ? pass : `${pass}/`, hasPath),
-    };
+    exchange.isPassedOn = true;
+    exchange.received = await throughCache(exchange, origin, request, send);
+    const redirect: DefaultRedirect = hasPath ? [pass, block.path] : [`${pass}/`, '/'];
+    return { response: await rewriteHeaders(exchange, exchange.received, hasVariables ? undefined : redirect) };
   } catch (error) {
     if (!(error instanceof UpstreamError)) throw error;
     if (exchange.request.life.hasClientLeft) return { status: clientLeftStatus };
@@ -90,7 +95,25 @@ function targetOf({ request, block, path, query, isChanged }: Exchange, replacem
   return isChanged || query !== request.query ? encodePath(path) + suffix : request.target;
 }
 
-async function requestHeaders(exchange: Exchange, url: HttpUrl): Promise<ClientRequest['headers']> {
+async function requestBody(exchange: Exchange): Promise<Uint8Array | undefined> {
+  const { block, request, isSubrequest } = exchange;
+  const given = setting(block, 'proxy_set_body');
+  if (given !== undefined) return encodeText(await fill(exchange, given));
+  if (isSubrequest || setting(block, 'proxy_pass_request_body') === 'off') return undefined;
+  return request.body.length > 0 || request.header('content-length') !== undefined ? request.body : undefined;
+}
+
+/** nginx sends a name in the TLS handshake only with `proxy_ssl_server_name on`. */
+async function serverName(exchange: Exchange, url: HttpUrl): Promise<string> {
+  if (setting(exchange.block, 'proxy_ssl_server_name') !== 'on') return '';
+  return (await fill(exchange, setting(exchange.block, 'proxy_ssl_name') ?? url.host)).replace(/:\d+$/, '');
+}
+
+async function requestHeaders(
+  exchange: Exchange,
+  url: HttpUrl,
+  body: Uint8Array | undefined,
+): Promise<ClientRequest['headers']> {
   const { request, block } = exchange;
   const headers: (readonly [string, string])[] = [];
   for (const { args } of inherited(block, 'proxy_set_header'))
@@ -98,11 +121,13 @@ async function requestHeaders(exchange: Exchange, url: HttpUrl): Promise<ClientR
   const names = new Set(headers.map(([name]) => name.toLowerCase()));
   if (!names.has('host')) headers.push(['Host', hostOf(url)]);
   if (!names.has('connection')) headers.push(['Connection', 'close']);
-  if (!names.has('content-length') && (request.body.length > 0 || request.header('content-length') !== undefined))
-    headers.push(['Content-Length', String(request.body.length)]);
-  const keepsUnderscores = setting(block, 'underscores_in_headers') === 'on';
+  if (!names.has('content-length') && body !== undefined) headers.push(['Content-Length', String(body.length)]);
+  const keepsUnderscores =
+    setting(block, 'underscores_in_headers') === 'on' || setting(block, 'ignore_invalid_headers') === 'off';
+  const passesHeaders = setting(block, 'proxy_pass_request_headers') !== 'off';
   const passed = rawHeaders(request.head).filter(
     ([name]) =>
+      passesHeaders &&
       !notForwarded.test(name.toLowerCase()) &&
       !names.has(name.toLowerCase()) &&
       (keepsUnderscores || !name.includes('_')),
@@ -122,7 +147,7 @@ async function resolve({ process, block }: Exchange, host: string): Promise<stri
   }
 }
 
-/** After a failure, the next server is asked. */
+/** After a failure that `proxy_next_upstream` lists, the next server is asked. */
 async function askUpstream(exchange: Exchange, upstream: Upstream, request: ClientRequest): Promise<HttpResponse> {
   const { system } = exchange.process;
   const { sticky } = upstream;
@@ -130,16 +155,19 @@ async function askUpstream(exchange: Exchange, upstream: Upstream, request: Clie
   const key = upstream.key && (await fill(exchange, upstream.key));
   const tried = new Set<Peer>();
   let failure = new UpstreamError('no live upstreams while connecting to upstream');
-  while (tried.size === 0 || setting(exchange.block, 'proxy_next_upstream') !== 'off') {
+  for (;;) {
     const peer = upstream.pick({ nowMs: system.nowMs(), id, key, tried });
     if (peer === undefined) break;
-    if (tried.size > 0)
-      logRequestError(exchange, failure.message, `http://${[...tried].at(-1)?.address}${request.target}`);
     tried.add(peer);
     peer.active++;
     try {
       const { host = '', port = 80 } = parseUrl(peer.address) ?? {};
       const response = await ask(exchange, { ...request, host, port }, () => peer.active--);
+      if (mayTryNext(exchange, upstream, tried.size, `http_${response.status}`, true)) {
+        response.close?.();
+        if (response.status !== 403 && response.status !== 404) peer.restsUntilMs = system.nowMs() + peer.restMs;
+        continue;
+      }
       if (sticky === undefined || id === peer.id) return response;
       return withHeaders(response, [['Set-Cookie', `${sticky.name}=${peer.id}${sticky.attributes}; HttpOnly`]]);
     } catch (error) {
@@ -148,11 +176,28 @@ async function askUpstream(exchange: Exchange, upstream: Upstream, request: Clie
       peer.restsUntilMs = system.nowMs() + peer.restMs;
       failure = error;
       await giveWay(exchange.process);
-      // The server may have acted already.
-      if (!error.message.endsWith('connecting to upstream') && /^(?:POST|PATCH)$/.test(request.method)) break;
+      const trouble = error.status === 504 ? 'timeout' : 'error';
+      if (!mayTryNext(exchange, upstream, tried.size, trouble, !error.message.endsWith('connecting to upstream')))
+        break;
+      logRequestError(exchange, error.message, `http://${peer.address}${request.target}`);
     }
   }
   throw failure;
+}
+
+function mayTryNext(
+  { block, method }: Exchange,
+  upstream: Upstream,
+  tries: number,
+  trouble: string,
+  wasSent: boolean,
+): boolean {
+  const given = wordsOf(block, 'proxy_next_upstream');
+  const troubles = given.length > 0 ? given : ['error', 'timeout'];
+  const triesMax = Math.min(upstream.size, Number(setting(block, 'proxy_next_upstream_tries')) || upstream.size);
+  if (tries >= triesMax || troubles.includes('off') || !troubles.includes(trouble)) return false;
+  // The server may have acted already.
+  return !wasSent || !/^(?:POST|PATCH|LOCK)$/.test(method) || troubles.includes('non_idempotent');
 }
 
 /** Asks one server. Rejects with UpstreamError. */
@@ -163,6 +208,7 @@ async function ask(exchange: Exchange, request: ClientRequest, onClose?: () => v
   let doing = 'connecting to upstream';
   let isOver = false;
   let hangUp = () => {};
+  const measure = (name: string) => variables.set(name, ((process.system.nowMs() - startedAtMs) / 1000).toFixed(3));
   const limit = (name: string) =>
     process.system.clock.schedule(Math.min(readMs(setting(block, name) ?? '60s'), 2 ** 30), () =>
       late.reject(new NetworkError('ETIMEDOUT', name)),
@@ -171,6 +217,7 @@ async function ask(exchange: Exchange, request: ClientRequest, onClose?: () => v
   const onConnected = (close: () => void) => {
     if (isOver) return close();
     timer.dispose();
+    measure('upstream_connect_time');
     timer = limit('proxy_read_timeout');
     doing = 'reading response header from upstream';
     hangUp = close;
@@ -183,6 +230,7 @@ async function ask(exchange: Exchange, request: ClientRequest, onClose?: () => v
   try {
     const answer = await Promise.race([sendRequest(process, { ...request, onConnected }), late.promise]);
     variables.set('upstream_status', String(answer.status));
+    measure('upstream_header_time');
     return toResponse(answer, onClose);
   } catch (error) {
     hangUp();
@@ -192,7 +240,7 @@ async function ask(exchange: Exchange, request: ClientRequest, onClose?: () => v
   } finally {
     isOver = true;
     timer.dispose();
-    variables.set('upstream_response_time', ((process.system.nowMs() - startedAtMs) / 1000).toFixed(3));
+    measure('upstream_response_time');
   }
 }
 
@@ -224,25 +272,4 @@ function toResponse(answer: ClientResponse, onClose?: () => void): HttpResponse 
       onClose?.();
     },
   };
-}
-
-/** `proxy_hide_header` hides a header from the client, but not from the cache. */
-function withoutHidden({ block }: Exchange, response: HttpResponse): HttpResponse {
-  const hidden = [
-    'x-accel-expires',
-    ...inherited(block, 'proxy_hide_header').map(({ args }) => args[0]?.toLowerCase()),
-  ];
-  return { ...response, headers: (response.headers ?? []).filter(([name]) => !hidden.includes(name.toLowerCase())) };
-}
-
-/** `proxy_redirect`: a redirect to the server behind nginx leads to nginx instead. */
-function withOwnLocation(exchange: Exchange, response: HttpResponse, base: string, hasPath: boolean): HttpResponse {
-  const [first = 'default', second = ''] = inherited(exchange.block, 'proxy_redirect')[0]?.args ?? [];
-  if (first === 'off') return response;
-  const [from, to] = first === 'default' ? [base, hasPath ? exchange.block.path : '/'] : [first, second];
-  const headers = (response.headers ?? []).map(([name, value]) => {
-    const fits = name.toLowerCase() === 'location' && value.startsWith(from);
-    return [name, fits ? absoluteUrl(exchange, to + value.slice(from.length)) : value] as const;
-  });
-  return { ...response, headers };
 }

@@ -1,14 +1,18 @@
 import type { HttpResponse } from '../../linux/lib/index.ts';
-import { isAllowed } from './access.ts';
+import { notModified, statusByConditions } from '../conditional-request.ts';
+import { withHeaders, withoutHeaders } from '../response-headers.ts';
 import { type Block, inherited, own, setting } from './block.ts';
-import { compress } from './compress.ts';
+import { checkAccess } from './check-access.ts';
 import { readBytes } from './units.ts';
+import { encodePath } from '../encode-path.ts';
 import { type Exchange, matches } from './exchange.ts';
-import { withExpires } from './expires.ts';
+import { filterResponse } from './filters.ts';
 import { serveFile, tryFiles } from './static-files.ts';
+import { checkLimits } from './limits.ts';
 import { logRequestError } from './logs.ts';
-import { errorPage, type Outcome, redirect, withHeaders } from './error-pages.ts';
-import { checkPassword } from './auth-basic.ts';
+import { errorPage, type Failure, type Outcome, redirect } from './error-pages.ts';
+import { takeRealIp } from './real-ip.ts';
+import { hostName, rankOfName } from './servers.ts';
 import { proxy } from './proxy.ts';
 import { reportFailure } from './report-failure.ts';
 import { runScript } from './rewrite.ts';
@@ -18,26 +22,50 @@ type Answer = Exclude<Outcome, { goTo: string }>;
 
 /** How often a request may change its location. nginx: NGX_HTTP_MAX_URI_CHANGES. */
 const changesMax = 10;
-/** `expires` counts only for these. So does `add_header` without `always`. */
-const goodStatuses = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308];
+/** With this status, nginx closes the connection without an answer. */
+const closeStatus = 444;
 
-/** Takes a request through nginx's phases: rewrite, location, access, content, error page, headers, gzip. */
+/** Takes a request through nginx's phases: rewrite, location, limits, access, content, error page, filters. */
 export async function respond(exchange: Exchange): Promise<HttpResponse> {
+  takeRealIp(exchange);
+  await captureServerName(exchange);
   const answer = refusal(exchange) ?? (await follow(exchange));
   if ('status' in answer && answer.status === 497)
     exchange.finding = { reason: 'NeedsTLS', detail: String(exchange.port) };
-  const response = 'response' in answer ? answer.response : await pageFor(exchange, answer);
+  const response = await responseTo(exchange, answer);
   // An error page with a good status handles the failure on purpose.
   if (response.status < 400) exchange.finding = undefined;
   reportFailure(exchange, response);
-  const added: (readonly [string, string])[] = [];
-  for (const { args } of inherited(exchange.block, 'add_header')) {
-    const [name = '', text = '', always] = args;
-    const value = always !== undefined || goodStatuses.includes(response.status) ? await fill(exchange, text) : '';
-    if (value !== '') added.push([name, value]);
-  }
-  const dated = goodStatuses.includes(response.status) ? await withExpires(exchange, response) : response;
-  return compress(exchange, withHeaders(dated, added));
+  if (response.isUnsent) return response;
+  return filterResponse(exchange, await checkConditions(exchange, response));
+}
+
+/** The groups of a regular expression in `server_name` become variables. */
+async function captureServerName(exchange: Exchange): Promise<void> {
+  const { names } = exchange.server;
+  const host = hostName(exchange.request);
+  if (names.some(({ text }) => rankOfName(text, host) > 0)) return;
+  for (const { pattern } of names) if (pattern !== undefined && (await matches(exchange, pattern, host))) return;
+}
+
+async function responseTo(exchange: Exchange, answer: Answer): Promise<HttpResponse> {
+  return 'response' in answer ? answer.response : pageFor(exchange, answer);
+}
+
+/** A server behind nginx checks the conditions itself, unless a cache keeps its response. */
+async function checkConditions(exchange: Exchange, response: HttpResponse): Promise<HttpResponse> {
+  if (response.status !== 200 || exchange.isPassedOn) return response;
+  const status = statusByConditions(
+    exchange.request,
+    response,
+    setting(exchange.block, 'if_modified_since') ?? 'exact',
+  );
+  if (status === undefined) return response;
+  // A cache is filled as the body is read.
+  if (response.streamBytes !== undefined) for await (const _ of response.stream ?? []);
+  if (status === 304) return notModified(response);
+  response.close?.();
+  return pageFor(exchange, { status });
 }
 
 /** What is refused before any location is searched. */
@@ -86,14 +114,28 @@ async function enterLocation(exchange: Exchange, named?: Block): Promise<Outcome
   exchange.block = location ?? server.block;
   if (named === undefined && own(exchange.block, 'internal') !== undefined && !exchange.isChanged)
     return { status: 404 };
-  const bodyBytesMax = readBytes(setting(exchange.block, 'client_max_body_size') ?? '1m');
+  if (named === undefined && lacksSlash(exchange, exchange.block))
+    return redirect(exchange, 301, `${encodePath(exchange.block.path)}${exchange.query && `?${exchange.query}`}`);
+  const { limited } = exchange.block;
+  if (limited !== undefined && !limited.exceptMethods.includes(exchange.method)) exchange.block = limited.block;
+  const bodyBytesMax = exchange.isSubrequest ? 0 : readBytes(setting(exchange.block, 'client_max_body_size') ?? '1m');
   if (bodyBytesMax > 0 && request.body.length > bodyBytesMax) {
     logRequestError(exchange, `client intended to send too large body: ${request.body.length} bytes`);
     exchange.finding ??= { reason: 'BodyTooLarge' };
     return { status: 413 };
   }
-  const scripted = location && (await runScript(exchange, location));
-  return scripted ?? (await checkAccess(exchange)) ?? content(exchange);
+  const scripted = location && (await runScript(exchange, exchange.block));
+  if (scripted !== undefined) return scripted;
+  if (exchange.isSubrequest) return content(exchange);
+  takeRealIp(exchange);
+  const askSelf = async (subrequest: Exchange) => responseTo(subrequest, await follow(subrequest));
+  return (await checkLimits(exchange)) ?? (await checkAccess(exchange, askSelf)) ?? content(exchange);
+}
+
+/** True for `/api` and a `location /api/` with `proxy_pass`. nginx redirects such a request. */
+function lacksSlash({ path }: Exchange, location: Block): boolean {
+  const isProxy = location.directives.has('proxy_pass') && setting(location, 'lab_check_endpoints') !== 'on';
+  return isProxy && location.pattern === undefined && location.path === `${path}/`;
 }
 
 /** nginx's order: exact, longest prefix with ^~, first regular expression, longest prefix. */
@@ -105,19 +147,14 @@ async function pickLocation(exchange: Exchange, { locations }: Block): Promise<B
     const isPrefix = (location.modifier === '' || location.modifier === '^~') && path.startsWith(location.path);
     if (isPrefix && (best === undefined || location.path.length > best.path.length)) best = location;
   }
+  const withSlash = best?.path === path ? undefined : locations.find((location) => lacksSlash(exchange, location));
+  if (withSlash !== undefined) return withSlash;
   const inner = best && (await pickLocation(exchange, best));
   if (inner !== undefined) return inner;
   for (const location of best?.modifier === '^~' ? [] : locations)
     if (location.pattern !== undefined && (await matches(exchange, location.pattern, path)))
       return (await pickLocation(exchange, location)) ?? location;
   return best;
-}
-
-async function checkAccess(exchange: Exchange): Promise<Outcome | undefined> {
-  if (isAllowed(exchange.block.access, exchange.request.remoteIp)) return checkPassword(exchange);
-  logRequestError(exchange, 'access forbidden by rule');
-  exchange.finding ??= { reason: 'AddressDenied', detail: exchange.request.remoteIp };
-  return { status: 403 };
 }
 
 async function content(exchange: Exchange): Promise<Outcome> {
@@ -144,7 +181,9 @@ function errorPageOf(block: Block, status: number): readonly string[] | undefine
 }
 
 /** The page that `error_page` names for a status, or else nginx's own. */
-async function pageFor(exchange: Exchange, failure: Extract<Outcome, { status: number }>): Promise<HttpResponse> {
+async function pageFor(exchange: Exchange, failure: Failure, depth = 0): Promise<HttpResponse> {
+  exchange.isPassedOn = false;
+  if (failure.status === closeStatus) return { status: closeStatus, isUnsent: true };
   const builtIn = ({ status, headers = [] }: typeof failure) =>
     withHeaders(errorPage(exchange.process, exchange.block, status), headers);
   const args = errorPageOf(exchange.block, failure.status);
@@ -153,9 +192,15 @@ async function pageFor(exchange: Exchange, failure: Extract<Outcome, { status: n
   const newStatus = args.find((arg) => arg.startsWith('='))?.slice(1);
   if (!/^[/@]/.test(target)) return builtIn(redirect(exchange, Number(newStatus) || 302, target));
   if (target.startsWith('/') && exchange.method !== 'HEAD') exchange.method = 'GET';
+  const isRecursive = setting(exchange.block, 'recursive_error_pages') === 'on' && depth < changesMax;
   const answer = await follow(exchange, target);
-  if (!('response' in answer)) return builtIn(answer);
-  if (newStatus === '') return answer.response;
+  const kept = (failure.headers ?? []).filter(([name]) => name !== 'Location');
+  if (!('response' in answer)) {
+    const goesOn = isRecursive || answer.status === closeStatus;
+    return withHeaders(goesOn ? await pageFor(exchange, answer, depth + 1) : builtIn(answer), kept);
+  }
+  if (newStatus === '') return withHeaders(answer.response, kept);
   const status = Number(newStatus) || builtIn(failure).status;
-  return withHeaders({ ...answer.response, status, statusText: undefined }, failure.headers ?? []);
+  const page = status === 200 ? answer.response : withoutHeaders(answer.response, 'last-modified');
+  return withHeaders({ ...page, status, statusText: undefined }, failure.headers ?? []);
 }

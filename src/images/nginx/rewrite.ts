@@ -1,5 +1,6 @@
 import type { Block, Condition, Step } from './block.ts';
-import { encodePath, type Exchange, matches } from './exchange.ts';
+import { encodePath } from '../encode-path.ts';
+import { type Exchange, matches } from './exchange.ts';
 import { findFile, mediaType } from './static-files.ts';
 import { type Outcome, redirect } from './error-pages.ts';
 import { fill } from './variables.ts';

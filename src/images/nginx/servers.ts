@@ -1,9 +1,9 @@
 import { decodeText } from '../../base/index.ts';
 import type { TlsIdentity, TlsSide } from '../../platform/index.ts';
-import { FileError, type Process } from '../../linux/kernel/index.ts';
+import { FileError, type Process, unlessFileError } from '../../linux/kernel/index.ts';
 import { doWork, type HttpRequest, type PatternMemory, type Work } from '../../linux/lib/index.ts';
 import { besideConfig } from './invocation.ts';
-import { type Block, emptyBlock, inherited, readBlock, setting } from './block.ts';
+import { type Block, emptyBlock, inherited, readBlock, setting, wordsOf } from './block.ts';
 import { configError, NginxConfigError } from './config-error.ts';
 import { type Directive, type Pattern, readPattern } from './parse.ts';
 
@@ -47,7 +47,7 @@ export function* readServers(process: Process, http: Block, memory: PatternMemor
       place: directive,
       ports: portsWith(() => true),
       listens,
-      tlsPorts: portsWith(({ hasTls }) => hasTls),
+      tlsPorts: portsWith(({ hasTls }) => hasTls || setting(block, 'ssl') === 'on'),
       defaultPorts: portsWith(({ isDefault }) => isDefault),
       names: (block.directives.get('server_name') ?? []).flatMap((names) =>
         names.args.map((text) => ({
@@ -158,22 +158,37 @@ export function readListen(listen: Directive): Listen {
 
 /** `known` has what was read for other servers, by the names of its files. */
 function readTls(process: Process, block: Block, known: Map<string, TlsSide>): TlsSide | undefined {
-  const [certificate, key, authorities] = ['ssl_certificate', 'ssl_certificate_key', 'ssl_client_certificate'].map(
-    (name) => {
-      const path = setting(block, name);
-      return path && besideConfig(process, path);
-    },
-  );
+  const [certificate, key, authorities, trusted, parameters] = [
+    'ssl_certificate',
+    'ssl_certificate_key',
+    'ssl_client_certificate',
+    'ssl_trusted_certificate',
+    'ssl_dhparam',
+  ].map((name) => {
+    const path = setting(block, name);
+    return path && besideConfig(process, path);
+  });
   if (certificate === undefined) return undefined;
   if (key === undefined || inherited(block, 'ssl_certificate').length > inherited(block, 'ssl_certificate_key').length)
     throw new NginxConfigError(`no "ssl_certificate_key" is defined for certificate "${certificate}"`);
   const verifies = (setting(block, 'ssl_verify_client') ?? 'off') !== 'off';
   if (verifies && authorities === undefined)
     throw new NginxConfigError('no ssl_client_certificate for ssl_verify_client');
-  const files = [certificate, key, verifies && authorities].join('\n');
+  if (parameters !== undefined && unlessFileError(() => process.system.files.find(parameters)) === undefined)
+    throw new NginxConfigError(
+      `BIO_new_file("${parameters}") failed (SSL: error:80000002:system library::No such file or directory:calling fopen(${parameters}, r) error:10000080:BIO routines::no such file)`,
+    );
+  const versions = wordsOf(block, 'ssl_protocols').map((name) => name.toLowerCase());
+  const allowed = (['TLSv1.2', 'TLSv1.3'] as const).filter((name) => versions.includes(name.toLowerCase()));
+  const onlyVersion = allowed.length === 1 ? allowed[0] : undefined;
+  const authorityFiles = verifies ? [authorities, trusted].filter((path) => path !== undefined) : [];
+  const files = [certificate, key, onlyVersion, ...authorityFiles].join('\n');
   const side = known.get(files) ?? {
     identity: readIdentity(process, certificate, key),
-    authoritiesPem: verifies ? readPem(process, 'certificate', authorities ?? '') : undefined,
+    authoritiesPem: verifies
+      ? authorityFiles.map((path) => readPem(process, 'certificate', path)).join('\n')
+      : undefined,
+    onlyVersion,
     protocols: ['http/1.1', 'http/1.0'],
   };
   known.set(files, side);

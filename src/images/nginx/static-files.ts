@@ -1,8 +1,11 @@
-import { fileBytes, FileError, folderName, mayRead } from '../../linux/kernel/index.ts';
-import { contentType, httpDate } from '../../linux/lib/index.ts';
+import { fileBytes, FileError, type FileNode, folderName, mayRead } from '../../linux/kernel/index.ts';
+import { contentType, httpDate, type HttpResponse } from '../../linux/lib/index.ts';
+import { withHeaders } from '../response-headers.ts';
 import { inherited, setting } from './block.ts';
+import { acceptsGzip } from './compress.ts';
 import { describeFileError } from './config-error.ts';
-import { type Exchange, encodePath } from './exchange.ts';
+import { encodePath } from '../encode-path.ts';
+import type { Exchange } from './exchange.ts';
 import { logRequestError } from './logs.ts';
 import { type Outcome, redirect } from './error-pages.ts';
 import { fill, rootOf } from './variables.ts';
@@ -46,23 +49,39 @@ export async function serveFile(exchange: Exchange): Promise<Outcome> {
     return { status: 403 };
   }
   if (!['GET', 'HEAD', 'POST'].includes(exchange.method)) return refuseMethod(exchange, file);
+  const mode = exchange.method === 'POST' ? 'off' : (setting(block, 'gzip_static') ?? 'off');
+  const packed = mode === 'off' ? undefined : findFile(exchange, `${file}.gz`);
+  const varies = packed !== undefined && mode === 'on' && setting(block, 'gzip_vary') === 'on';
+  if (packed?.node.kind === 'file' && (mode === 'always' || acceptsGzip(exchange, { status: 200 }))) {
+    if (!workerMayRead(exchange, `${file}.gz`)) return { status: 403 };
+    const response = fileResponse(exchange, packed.path, packed.node, varies);
+    return { response: withHeaders(response, [['Content-Encoding', 'gzip']]) };
+  }
+  if (found === undefined && exchange.process.system.files.isHidden(file) && !workerMayRead(exchange, file))
+    return { status: 403 };
   if (found?.node.kind !== 'file' || path.endsWith('/')) {
-    logRequestError(exchange, `open() "${file}" failed (2: No such file or directory)`);
+    if (setting(block, 'log_not_found') !== 'off')
+      logRequestError(exchange, `open() "${file}" failed (2: No such file or directory)`);
     exchange.finding ??= { reason: 'NoFile', detail: file };
     return { status: 404 };
   }
   if (!workerMayRead(exchange, file)) return { status: 403 };
   if (exchange.method === 'POST') return refuseMethod(exchange, file);
-  const { modifiedAtMs } = found.node;
-  exchange.process.system.files.onAccess?.('opened', found.path);
-  const body = fileBytes(found.node);
+  return { response: fileResponse(exchange, found.path, found.node, varies) };
+}
+
+function fileResponse(exchange: Exchange, path: string, node: FileNode, varies: boolean): HttpResponse {
+  exchange.process.system.files.onAccess?.('opened', path);
+  const body = fileBytes(node);
+  const tag = `"${Math.floor(node.modifiedAtMs / 1000).toString(16)}-${body.length.toString(16)}"`;
   const headers = [
     ['Content-Type', mediaType(exchange)],
-    ['Last-Modified', httpDate(modifiedAtMs)],
-    ['ETag', `"${Math.floor(modifiedAtMs / 1000).toString(16)}-${body.length.toString(16)}"`],
+    ['Last-Modified', httpDate(node.modifiedAtMs)],
+    ...(varies ? [['Vary', 'Accept-Encoding'] as const] : []),
+    ...(setting(exchange.block, 'etag') === 'off' ? [] : [['ETag', tag] as const]),
     ['Accept-Ranges', 'bytes'],
   ] as const;
-  return { response: { status: 200, headers, body } };
+  return { status: 200, headers, body };
 }
 
 /** The Content-Type for the request's path, by `types` and `default_type`. */
@@ -87,8 +106,7 @@ export function workerMayRead(exchange: Exchange, file: string): boolean {
   const { worker } = config.runtime;
   const files = worker !== undefined && config.hasWorkers ? system.files.asUser(worker) : system.files;
   try {
-    const { path, volume } = files.get(file);
-    if (volume.move !== undefined) return true; // as in Docker Desktop, every user reads the computer's files
+    const { path } = files.get(file);
     files.checkAccess(path, mayRead);
     for (let folder = folderName(path); folder !== '/'; folder = folderName(folder)) files.checkAccess(folder, 1);
     return true;

@@ -14,6 +14,8 @@ export interface Peer {
   readonly isBackup: boolean;
   /** How long it gets no requests after a failure. */
   readonly restMs: number;
+  /** `max_conns`. */
+  readonly activeMax: number;
   /** The requests that it is answering. */
   active: number;
   restsUntilMs: number;
@@ -67,9 +69,14 @@ export class Upstream {
     this.sticky = name === undefined ? undefined : { name, attributes };
   }
 
+  /** How many servers a request may try. */
+  get size(): number {
+    return this.peers.length;
+  }
+
   /** The next server to try. Backups and servers that have failed lately come last. Undefined if all were tried. */
   pick({ nowMs, id, key, tried }: Wish): Peer | undefined {
-    const untried = this.peers.filter((peer) => !tried.has(peer));
+    const untried = this.peers.filter((peer) => !tried.has(peer) && peer.active < peer.activeMax);
     const rested = untried.filter((peer) => peer.restsUntilMs <= nowMs);
     let peers = [rested.filter((peer) => !peer.isBackup), rested].find((some) => some.length > 0) ?? untried;
     const wanted = peers.find((peer) => peer.id === id);
@@ -114,12 +121,14 @@ function readPeer(directive: Directive): Peer {
     weight: Number(weight),
     isBackup: options.includes('backup'),
     restMs: option(options, 'max_fails') === '0' ? 0 : readMs(option(options, 'fail_timeout') ?? '10s') || 0,
+    activeMax: Number(option(options, 'max_conns')) || Number.POSITIVE_INFINITY,
     active: 0,
     restsUntilMs: 0,
     credit: 0,
   };
 }
 
-function option(options: readonly string[], name: string): string | undefined {
+/** The value of an argument such as `weight=2`. */
+export function option(options: readonly string[], name: string): string | undefined {
   return options.find((each) => each.startsWith(`${name}=`))?.slice(name.length + 1);
 }

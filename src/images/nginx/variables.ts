@@ -1,10 +1,12 @@
 import { decodeBase64, decodeText } from '../../base/index.ts';
-import { formatCalendar, giveWay } from '../../linux/lib/index.ts';
+import { formatCalendar, giveWay, type HttpResponse } from '../../linux/lib/index.ts';
+import { headerOf, lengthOf } from '../response-headers.ts';
+import { findAccessRule } from './access.ts';
 import { setting } from './block.ts';
 import type { VariableMap } from './config.ts';
 import { type Exchange, matches } from './exchange.ts';
 import { fromPrefix, version } from './invocation.ts';
-import { hostName } from './servers.ts';
+import { hostName, rankOfName } from './servers.ts';
 
 /** Variables can double each other's length. */
 const valueLengthMax = 64 * 1024;
@@ -44,8 +46,10 @@ export async function fill(exchange: Exchange, text: string, encode = (value: st
 
 /** True for nginx's own variables that the lab fills. */
 export function hasValue(name: string): boolean {
-  const setLater = /^(?:status|body_bytes_sent|proxy_host|upstream_(?:addr|status|cache_status|response_time))$/;
-  return Object.hasOwn(builtIns, name) || /^(?:http|arg|cookie)_/.test(name) || setLater.test(name);
+  const setLater =
+    /^(?:status|body_bytes_sent|proxy_(?:host|port)|limit_(?:rate|req_status|conn_status)|upstream_(?:addr|status|cache_status|(?:response|connect|header)_time))$/;
+  const families = /^(?:http|arg|cookie|sent_http|upstream_http|upstream_cookie)_/;
+  return Object.hasOwn(builtIns, name) || families.test(name) || setLater.test(name);
 }
 
 /** The user and the password of the header Authorization. */
@@ -83,19 +87,48 @@ function partsOf(text: string): readonly Part[] {
   return parts;
 }
 
-async function lookUp(exchange: Exchange, { source, values, patterns, fallback }: VariableMap): Promise<string> {
+async function lookUp(exchange: Exchange, map: VariableMap): Promise<string> {
+  const { source, values, patterns, networks, fallback } = map;
   await giveWay(exchange.process); // this also keeps a long chain of maps off the stack
   const key = await fill(exchange, source);
-  const exact = values.get(key.toLowerCase());
+  if (networks !== undefined) return findAccessRule(networks, key)?.value ?? fallback;
+  const exact = values.get(map.hasHostNames ? bestHostName(map, key.toLowerCase()) : key.toLowerCase());
   if (exact !== undefined) return fill(exchange, exact);
   for (const [pattern, value] of patterns) if (await matches(exchange, pattern, key)) return fill(exchange, value);
   return fill(exchange, fallback);
+}
+
+function bestHostName({ values }: VariableMap, host: string): string {
+  let best = host;
+  let bestRank = 0;
+  for (const name of values.keys()) {
+    const rank = rankOfName(name, host);
+    if (rank <= bestRank) continue;
+    best = name;
+    bestRank = rank;
+  }
+  return best;
+}
+
+function responseHeader(response: HttpResponse | undefined, variable: string): string | undefined {
+  if (response === undefined) return undefined;
+  if (variable === 'content_length') return lengthOf(response)?.toString();
+  return headerOf(response, variable.replaceAll('_', '-'));
 }
 
 function builtIn(exchange: Exchange, name: string): string | undefined {
   if (Object.hasOwn(builtIns, name)) return builtIns[name]?.(exchange);
   if (name.startsWith('http_')) return exchange.request.header(name.slice(5).replaceAll('_', '-'));
   if (name.startsWith('arg_')) return pairValue(exchange.query.split('&'), name.slice(4));
+  if (name.startsWith('sent_http_')) return responseHeader(exchange.sent, name.slice(10));
+  if (name.startsWith('upstream_http_')) return responseHeader(exchange.received, name.slice(14));
+  if (name.startsWith('upstream_cookie_')) {
+    const cookies = exchange.received?.headers?.filter(([header]) => /^set-cookie$/i.test(header)) ?? [];
+    return pairValue(
+      cookies.map(([, value]) => value.split(';')[0] ?? ''),
+      name.slice(16),
+    );
+  }
   return name.startsWith('cookie_') ? cookie(exchange, name.slice(7)) : undefined;
 }
 
@@ -127,19 +160,25 @@ const builtIns: Readonly<Record<string, (exchange: Exchange) => string | undefin
   is_args: ({ query }) => (query === '' ? '' : '?'),
   request: ({ request }) => request.head.startLine,
   request_uri: ({ request }) => request.target,
-  request_method: ({ method }) => method,
+  request_method: ({ method, request, isSubrequest }) => (isSubrequest ? request.method : method),
   request_body: ({ request }) => decodeText(request.body.subarray(0, valueLengthMax)),
   request_time: ({ process, startedAtMs }) => ((process.system.nowMs() - startedAtMs) / 1000).toFixed(3),
   request_id: ({ process, variables }) =>
     variables.set('request_id', process.system.host.random.uuid().replaceAll('-', '')).get('request_id'),
   content_type: ({ request }) => request.header('content-type'),
   content_length: ({ request }) => request.header('content-length'),
-  remote_addr: ({ request }) => request.remoteIp,
-  binary_remote_addr: ({ request }) => request.remoteIp,
+  remote_addr: ({ clientIp }) => clientIp,
+  binary_remote_addr: ({ clientIp }) => clientIp,
+  realip_remote_addr: ({ request }) => request.remoteIp,
+  realip_remote_port: ({ request }) => String(request.remotePort),
+  request_port: ({ request }) => /:(\d+)$/.exec(request.header('host') ?? '')?.[1],
+  is_request_port: ({ request }) => (/:\d+$/.test(request.header('host') ?? '') ? ':' : ''),
+  date_gmt: ({ process }) => formatCalendar('%A, %d-%b-%Y %H:%M:%S GMT', process.system.nowMs()),
+  date_local: ({ process }) => formatCalendar('%A, %d-%b-%Y %H:%M:%S UTC', process.system.nowMs()),
   remote_port: ({ request }) => String(request.remotePort),
   remote_user: (exchange) => credentials(exchange)?.[0],
-  proxy_add_x_forwarded_for: ({ request }) =>
-    [request.header('x-forwarded-for'), request.remoteIp].filter((part) => part !== undefined).join(', '),
+  proxy_add_x_forwarded_for: ({ request, clientIp }) =>
+    [request.header('x-forwarded-for'), clientIp].filter((part) => part !== undefined).join(', '),
   time_local: ({ process }) => formatCalendar('%d/%b/%Y:%H:%M:%S +0000', process.system.nowMs()),
   time_iso8601: ({ process }) => formatCalendar('%Y-%m-%dT%H:%M:%S+00:00', process.system.nowMs()),
   msec: ({ process }) => (process.system.nowMs() / 1000).toFixed(3),
@@ -147,6 +186,9 @@ const builtIns: Readonly<Record<string, (exchange: Exchange) => string | undefin
   ssl_cipher: ({ request }) => request.tls?.cipher,
   ssl_server_name: ({ request }) => request.tls?.serverName,
   ssl_client_s_dn: ({ request }) => request.tls?.peer?.subject.toReversed().join(','),
+  ssl_client_i_dn: ({ request }) => request.tls?.peer?.issuer.toReversed().join(','),
+  ssl_client_serial: ({ request }) => request.tls?.peer?.serialNumber,
+  ssl_client_escaped_cert: ({ request }) => encodeURIComponent(request.tls?.peer?.pem ?? ''),
   ssl_client_verify: ({ request: { tls } }) =>
     tls && (tls.peer === undefined ? 'NONE' : tls.distrust === undefined ? 'SUCCESS' : 'FAILED'),
 };

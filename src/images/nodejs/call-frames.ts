@@ -117,6 +117,11 @@ interface SignalCalls {
   handleSignal(name: string, isHandled: boolean): void;
 }
 
+interface InputCalls {
+  /** Waits for standard input, and takes at most so many bytes. The result is empty at its end. */
+  readInput(length: number): Promise<Uint8Array>;
+}
+
 /** The calls that only Python makes. */
 export interface PythonCalls {
   /** What saveBytecode has got under this key, from a container of the same image. */
@@ -133,7 +138,7 @@ export interface PythonCalls {
 }
 
 /** Everything that a program can ask for. */
-export type Calls = FileCalls & ProcessCalls & SignalCalls & PythonCalls;
+export type Calls = FileCalls & ProcessCalls & SignalCalls & InputCalls & PythonCalls;
 
 /** The JSON of an answer. With `isBytes`, the result is the frame's bytes. */
 export interface FileAnswer {

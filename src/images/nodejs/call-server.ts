@@ -47,6 +47,7 @@ const parameters: { readonly [Name in keyof Calls]: readonly ((value: unknown) =
   kill: [Number.isSafeInteger, text],
   collect: [count, count, count, text],
   handleSignal: [text, (value) => typeof value === 'boolean'],
+  readInput: [count],
   loadBytecode: [text],
   saveBytecode: [text],
   listProject: [text],

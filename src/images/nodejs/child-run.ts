@@ -11,6 +11,7 @@ import type {
 import { type Process, type Program, type SignalName, signalNumbers, SocketEnd } from '../../linux/kernel/index.ts';
 import type { Calls, FileCalls } from './call-frames.ts';
 import { serveFiles } from './call-server.ts';
+import { ChildInput } from './child-input.ts';
 import { createFileCalls } from './file-calls.ts';
 import { hideHostPaths } from './hide-host-paths.ts';
 import { NodeChildren } from './node-children.ts';
@@ -84,6 +85,7 @@ export class ChildRun {
   private readonly token: string;
   private readonly network: NodeNetwork;
   private readonly children: NodeChildren;
+  private readonly input: ChildInput;
   private child: ChildProcess | undefined;
   private onLoaded: ((heapBytes: number) => void) | undefined;
   /** The memory that counts against the limit. Without a figure, the program's own report counts. */
@@ -102,6 +104,7 @@ export class ChildRun {
     this.token = encodeHex(world.random.bytes(16));
     this.network = new NodeNetwork(world.sockets, process.system, this.token, (message) => this.send(message));
     this.children = new NodeChildren(process, (message) => this.send(message));
+    this.input = new ChildInput(process, (message) => this.send(message));
   }
 
   /** Resolves with the exit code. Rejects if the container has ended, or the machine refuses a folder or a process. */
@@ -112,6 +115,7 @@ export class ChildRun {
       return await this.runIn(folder, codeFolder, spec);
     } finally {
       this.network.dispose();
+      this.input.dispose();
       void Promise.allSettled([making, this.child?.exited]).then(([made]) => {
         spec.onGone?.();
         if (made.status === 'fulfilled') void made.value.remove();
@@ -149,12 +153,13 @@ export class ChildRun {
       this.network.dispose();
     });
     this.forwardSignals(child);
-    void this.feedStdin(child);
-    const fileCalls = createFileCalls(system);
+    child.stdin.end(); // the child asks for its input
+    const fileCalls = createFileCalls(process);
     void serveFiles(process, child.calls, {
       ...fileCalls,
       ...spec.calls(fileCalls),
       ...this.children.calls(fileCalls),
+      readInput: (length) => this.input.read(length),
       handleSignal: (name, isHandled) => {
         if (isHandled) this.handledSignals.add(name);
         else this.handledSignals.delete(name);
@@ -176,7 +181,7 @@ export class ChildRun {
       hostname: system.hostname,
       ip: system.network.ip,
       nameservers: system.network.nameservers,
-      workingFolder: process.workingFolder,
+      workingFolder: system.startOf(process.workingFolder),
       codeFolder,
       terminals: [0, 1, 2].filter((descriptor) => process.file(descriptor)?.terminal !== undefined),
       socketPrefix: folder.socketPrefix,
@@ -229,16 +234,6 @@ export class ChildRun {
     this.child?.send(message);
   }
 
-  private async feedStdin(child: ChildProcess): Promise<void> {
-    try {
-      for (let chunk = await this.process.read(0); chunk !== undefined; chunk = await this.process.read(0))
-        await child.stdin.write(chunk);
-    } catch {
-      // the program has ended or closed its input
-    }
-    child.stdin.end();
-  }
-
   /** Copies output to the container. `hide` replaces the machine's paths. */
   private async pump(reader: ByteReader, descriptor: 1 | 2, hide: (chunk: Uint8Array) => Uint8Array): Promise<void> {
     try {
@@ -271,6 +266,12 @@ export class ChildRun {
       case 'variable':
         if (!message.seesAll) this.process.system.spec.observer?.onUnseenReads();
         this.process.system.spec.observer?.onVariable(message.name, message.isSet);
+        return;
+      case 'input':
+        void this.input.answer(message.id, message.length);
+        return;
+      case 'cancelInput':
+        this.input.cancel(message.id);
         return;
       case 'read':
       case 'write':

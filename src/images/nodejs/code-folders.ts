@@ -1,4 +1,4 @@
-import { decodeText, serverText } from '../../base/index.ts';
+import { decodeText, encodeText, serverText } from '../../base/index.ts';
 import { type Processes, type ProgramFile, type ProgramFolder, sha256 } from '../../platform/index.ts';
 import {
   contentStamp,
@@ -7,6 +7,10 @@ import {
   type FileSystem,
   folderName,
   joinPath,
+  mayReadFile,
+  maySearch,
+  rootUser,
+  unlessFileError,
 } from '../../linux/kernel/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 
@@ -133,8 +137,10 @@ const isEqualAt = (path: string, one: Stamps, other: Stamps): boolean =>
 const hasLookalikes = (stamps: Stamps): boolean =>
   new Set(Array.from(stamps.keys(), (path) => path.normalize().toUpperCase())).size < stamps.size;
 
-/** Finds the files of a container that Node.js can load, and the links to them. Throws if they are too large. */
-export function* findCode(container: FileSystem): Work<Code> {
+/** Finds the files of a container that its user's Node.js can load, and the links to them. Throws if they are too large. */
+export function* findCode(files: FileSystem): Work<Code> {
+  const container = files.asUser(rootUser); // `x` alone is enough to load from a folder, but not to list it
+  const { user } = files;
   const found = new Map<string, ProgramFile>();
   const stamps = new Map<string, string | undefined>();
   const keyParts: string[] = [];
@@ -154,23 +160,24 @@ export function* findCode(container: FileSystem): Work<Code> {
   let seen = 0;
   for (const folder of folders) {
     if (tryResolve(container, folder) !== folder) continue; // removed during a pause
-    for (const [name, node] of container.children(folder)) {
+    for (const [name, node] of unlessFileError(() => [...container.children(folder)]) ?? []) {
       if (++seen % 256 === 0) yield;
       const path = joinPath(folder, name);
       if (node.kind === 'link') links.push(path);
-      else if (node.kind === 'folder' && path !== '/proc' && name !== '.git') folders.push(path);
-      else if (node.kind === 'file' && isCode(name, node)) {
-        const bytes = fileBytes(node);
-        totalBytes += bytes.length;
+      else if (node.kind === 'folder' && path !== '/proc' && name !== '.git' && maySearch(user, node)) folders.push(path);
+      else if (node.kind === 'file' && isCode(name, node) && mayReadFile(user, node)) {
+        const file = toProgramFile(path, node);
+        const sizeBytes = node.readAt === undefined ? file.bytes.length : node.lengthBytes;
+        totalBytes += sizeBytes;
         if (totalBytes > codeBytesMax)
           throw new Error(
             serverText("the container has more than {0} MiB of code, the lab's limit", codeBytesMax / 1024 ** 2),
           );
         const mayChange = volumes.has(node.owner) || node.generate !== undefined || node.readAt !== undefined;
         const stamp = mayChange ? contentStamp(node) : digestOf(node);
-        add({ kind: 'file', path, bytes }, stamp);
+        add(file, stamp);
         keyParts.push(path, stamp);
-        if (bytes.length > largeFileBytes) yield;
+        if (sizeBytes > largeFileBytes) yield;
       }
     }
   }
@@ -184,6 +191,18 @@ export function* findCode(container: FileSystem): Work<Code> {
   return { key: keyParts.join('\0'), files: [...found.values()], stamps };
 }
 
+/** A file of the computer is read only if the copy lacks it. It may be gone by then, or the user may not read it. */
+function toProgramFile(path: string, node: FileNode): ProgramFile & { readonly kind: 'file' } {
+  if (node.readAt === undefined) return { kind: 'file', path, bytes: fileBytes(node) };
+  return {
+    kind: 'file',
+    path,
+    get bytes() {
+      return unlessFileError(() => fileBytes(node)) ?? encodeText(`throw new Error('EACCES: permission denied');`);
+    },
+  };
+}
+
 /** Each build unpacks its changed layers again, so only the content shows that a file is still the same. */
 function digestOf(node: FileNode): string {
   const digest = digests.get(node) ?? sha256(fileBytes(node));
@@ -193,8 +212,8 @@ function digestOf(node: FileNode): string {
 
 function isCode(name: string, node: FileNode): boolean {
   if (name.includes('.')) return /\.(?:[cm]?[jt]s|[jt]sx|json)$/.test(name) && !/\.d\.[cm]?ts$/.test(name);
-  const bytes = fileBytes(node);
-  return bytes[0] === 0x23 && /^#! ?\/.*node/.test(decodeText(bytes.subarray(0, 64)));
+  const bytes = unlessFileError(() => node.readAt?.(0, 64) ?? fileBytes(node));
+  return bytes?.[0] === 0x23 && /^#! ?\/.*node/.test(decodeText(bytes.subarray(0, 64)));
 }
 
 function tryResolve(container: FileSystem, path: string): string | undefined {

@@ -6,6 +6,9 @@ import {
   isDescriptorNode,
   type FileNode,
   type FileSystemNode,
+  type OpenMode,
+  type Process,
+  specialFileError,
   type System,
   type Volume,
 } from '../../linux/kernel/index.ts';
@@ -33,12 +36,14 @@ interface Opened {
 type DescriptorCall = 'open' | 'close' | 'read' | 'write' | 'ftruncate' | 'fsync' | 'fstat' | 'pathOf';
 
 /** The system calls of one Node.js program, on its container's files and with its user's rights. They throw FileError. */
-export function createFileCalls(system: System): FileCalls {
-  return { ...descriptorCalls(system), ...pathCalls(system) };
+export function createFileCalls(process: Process): FileCalls {
+  return { ...descriptorCalls(process), ...pathCalls(process.system) };
 }
 
-function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
+function descriptorCalls(process: Process): Pick<FileCalls, DescriptorCall> {
+  const { system } = process;
   const table = new Map<number, Opened>();
+  process.onExit(() => table.forEach(release));
   const get = (descriptor: number, right?: 'reads' | 'writes') => {
     const opened = table.get(descriptor);
     if (opened === undefined || (right !== undefined && !opened.flags[right])) throw new FileError('EBADF');
@@ -46,6 +51,7 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
   };
   // A volume does not count a file that is removed but still open.
   const checkRoom = (node: FileNode, length: number) => {
+    if (node.readAt !== undefined) return; // it is not in memory
     if (length > node.data.length && !hasMemoryFor(system, length)) throw new FileError('ENOSPC');
   };
   return {
@@ -54,18 +60,22 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
       if (table.size >= openFilesMax) throw new FileError('EMFILE');
       if (flags.isExclusive && files.find(path, false) !== undefined) throw new FileError('EEXIST');
       const options = { write: flags.writes, create: flags.creates, truncate: flags.truncates, mode: mode & 0o7755 };
-      const { node, volume } = files.open(path, options);
+      const { node, volume } = files.open(path, { ...options, isExclusive: flags.isExclusive });
+      if (node.kind === 'device' && node.device === 'special') throw specialFileError();
       if (node.kind === 'file') node.onRead?.();
       if (isDescriptorNode(node)) node.fileFor(system.spec.user); // throws if the user may not open it
       const standard = node.kind === 'device' ? ['stdin', 'stdout', 'stderr'].indexOf(node.device) : -1;
       if (standard >= 0) return standard;
       let descriptor = firstDescriptor;
       while (table.has(descriptor)) descriptor++;
-      table.set(descriptor, { path: files.get(path).path, node, volume, flags, position: 0 });
+      const realPath = files.get(path).path;
+      const held = node.kind === 'file' ? (node.hold?.(openModeOf(flags)) ?? node) : node;
+      table.set(descriptor, { path: realPath, node: held, volume, flags, position: 0 });
       return descriptor;
     },
     close(descriptor) {
-      if (!table.delete(descriptor)) throw new FileError('EBADF');
+      release(get(descriptor));
+      table.delete(descriptor);
     },
     read(descriptor, wanted, position) {
       const opened = get(descriptor, 'reads');
@@ -77,7 +87,7 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
       }
       if (node.kind !== 'file') throw new FileError('EISDIR');
       const start = position < 0 ? opened.position : position;
-      const bytes = fileBytes(node).subarray(start, start + length);
+      const bytes = node.readAt?.(start, length) ?? fileBytes(node).subarray(start, start + length);
       if (position < 0) opened.position += bytes.length;
       return bytes;
     },
@@ -94,7 +104,8 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
       if (node.kind !== 'file') return;
       const start = opened.flags.appends ? node.lengthBytes : position < 0 ? opened.position : position;
       checkRoom(node, start + bytes.length);
-      opened.volume.writeAt(node, start, bytes, system.nowMs());
+      if (opened.flags.appends) opened.volume.append(node, bytes, system.nowMs());
+      else opened.volume.writeAt(node, start, bytes, system.nowMs());
       if (position < 0) opened.position = start + bytes.length;
     },
     ftruncate(descriptor, length) {
@@ -109,13 +120,26 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
   };
 }
 
+function openModeOf({ reads, writes, appends }: OpenFlags): OpenMode {
+  if (!writes) return 'read';
+  if (appends) return reads ? 'read-append' : 'append';
+  return reads ? 'read-write' : 'update';
+}
+
+function release({ node }: Opened): void {
+  if (node.kind === 'file') node.close?.();
+}
+
+/** Reads no file of the computer. */
+const sizeBytesOf = (node: FileNode): number => node.generate?.().length ?? node.lengthBytes;
+
 function pathCalls({ files }: System): Omit<FileCalls, DescriptorCall> {
   const isFolder = (path: string) => files.get(path, false).node.kind === 'folder';
   return {
     readSmall(path) {
       const { node } = files.open(path, { write: false });
       if (node.kind === 'file') node.onRead?.();
-      const bytes = node.kind === 'file' ? fileBytes(node) : undefined;
+      const bytes = node.kind === 'file' && node.lengthBytes <= callBytesMax ? fileBytes(node) : undefined;
       return bytes !== undefined && bytes.length <= callBytesMax ? bytes : undefined;
     },
     stat: (path) => factsOf(files.get(path)),
@@ -165,7 +189,7 @@ function factsOf({ node, path }: Pick<Opened, 'node' | 'path'>): FileFacts {
   for (let index = 0; index < path.length; index++) ino = (ino * 131 + path.charCodeAt(index)) % 4_294_967_291;
   return {
     mode: typeBits[node.kind] | (node.kind === 'link' ? 0o777 : node.kind === 'device' ? 0o666 : node.mode),
-    size: node.kind === 'file' ? fileBytes(node).length : node.kind === 'folder' ? 4096 : 0,
+    size: node.kind === 'file' ? sizeBytesOf(node) : node.kind === 'folder' ? 4096 : 0,
     ino,
     uid: node.uid ?? 0,
     gid: node.gid ?? 0,

@@ -1,26 +1,23 @@
-import { pathToFileURL } from 'node:url';
 import { decodeText, encodeText } from '../../base/index.ts';
-import { withSlashes } from './preload/container-path.ts';
+import { ownCodeName, preludeEnd, preludeStart, withoutHostPaths } from './preload/container-path.ts';
 
-/** Returns a filter for a program's output. It removes the machine's folder of modules, and the path of our own code. */
+/** Above an uncaught error, Node.js prints the line that has thrown it, and marks a column. This is such a line of ours. */
+const ownSourceLine = new RegExp(`^${ownCodeName}:\\d+\\r?\\n.*\\r?\\n[ \\t]*\\^*\\r?\\n(?:\\r?\\n)?`, 'm');
+
+/** Returns a filter for a program's output. It removes the machine's folder of modules, and our own code. */
 export function hideHostPaths(codeFolder: string, entryPath: string): (chunk: Uint8Array) => Uint8Array {
-  const replacements = [
-    [entryPath, 'node:drydock'],
-    [pathToFileURL(codeFolder).href, 'file://'],
-    [withSlashes(codeFolder), ''],
-  ] as const;
+  const hide = withoutHostPaths(codeFolder, entryPath);
   return (chunk) => {
     const text = decodeText(chunk);
-    const replaced = replacements.reduce((result, [from, to]) => result.replaceAll(from, to), text);
-    // Only a path of Windows is left: as it is, or as console.log shows it in an object.
-    const shown = withoutFolder(withoutFolder(replaced, codeFolder), codeFolder.replaceAll('\\', '\\\\'));
+    const shown = withoutPrelude(hide(text).replace(ownSourceLine, ''));
     return shown === text ? chunk : encodeText(shown);
   };
 }
 
-function withoutFolder(text: string, folder: string): string {
-  const [before = '', ...rests] = text.split(folder);
-  return (
-    before + rests.map((rest) => rest.replace(/^[^\s'":]*[^\s'":\\]/, (file) => file.replace(/\\+/g, '/'))).join('')
-  );
+/** Restores the first line of a module above an error, and moves the mark below it. */
+function withoutPrelude(text: string): string {
+  const start = text.indexOf(`:1\n${preludeStart}`) + ':1\n'.length;
+  const end = start < ':1\n'.length ? -1 : text.indexOf(preludeEnd, start) + preludeEnd.length;
+  if (end < start) return text;
+  return text.slice(0, start) + text.slice(end).replace(new RegExp(`\\n {0,${end - start}}`), '\n');
 }

@@ -41,6 +41,7 @@ export interface StartMessage {
   readonly ip: string;
   /** The addresses of the pod's name servers. */
   readonly nameservers: readonly string[];
+  /** What to put before a relative path. It may end with `/.`, which the program must not see. */
   readonly workingFolder: string;
   /** The machine's folder with a copy of the container's modules. */
   readonly codeFolder: string;
@@ -66,6 +67,10 @@ const fields = {
   variable: { name: 'string', isSet: 'boolean', seesAll: 'boolean' },
   /** How many processors were busy since the last report, and the program's memory. */
   usage: { cores: 'number', memoryBytes: 'number' },
+  /** Waits for standard input, and takes at most so many bytes, which may be none. At its end, the data is empty. */
+  input: { id: 'number', length: 'number' },
+  /** If that request is still open, it gets the error `cancelledCode`. */
+  cancelInput: { id: 'number' },
   read: { id: 'number', descriptor: 'number' },
   write: { id: 'number', descriptor: 'number', data: 'string' },
   /** The program will write no more to a pipe. */
@@ -102,6 +107,12 @@ export type ChildMessage = {
  * spaces.
  */
 export const connectionHeadBytes = 96;
+
+/** The most bytes of standard input that one read takes. Linux: the size of a pipe. */
+export const inputBytesMax = 64 * 1024;
+
+/** The error of a request that the child has taken back. */
+export const cancelledCode = 'ECANCELED';
 
 /** How often a child reports what it uses, in the machine's time. */
 export const usagePeriodMs = 1000;

@@ -4,8 +4,8 @@
 //   pass.
 // - SIGUSR1 never opens the debugger, which would listen on your computer's loopback.
 // - A worker thread is a child process with messages and `workerData`, but without shared memory or a MessagePort.
-// - `process.platform`, `os` and `path` are those of Linux on every computer. On Windows, `require.resolve` still gives
-//   Windows paths.
+// - `process.platform`, `os` and `path` are those of Linux on every computer.
+// - Call sites that a program gets through `Error.prepareStackTrace` have a folder of the computer before their paths.
 // - `import` may not find a module that was written after the program started.
 // - Unix sockets are not files, and are private to their program. `dgram` has no multicast.
 import { labFullCode, messageOf, notStartedText, serverText } from '../../base/index.ts';

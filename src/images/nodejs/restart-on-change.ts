@@ -1,4 +1,4 @@
-import { contentStamp, joinPath, type Process, spawnChild } from '../../linux/kernel/index.ts';
+import { contentStamp, joinPath, type Process, spawnChild, unlessFileError } from '../../linux/kernel/index.ts';
 import { doWork, type Work } from '../../linux/lib/index.ts';
 
 /** How often the files of a watched program are compared, in lab time. */
@@ -67,10 +67,10 @@ function* stampsOf({ system: { files } }: Process, { roots, isWatched }: Watched
   const stamps: string[] = [];
   const paths = new Set(roots);
   for (const path of paths) {
-    const node = files.find(path)?.node;
+    const node = unlessFileError(() => files.find(path))?.node;
     if (node?.kind === 'file') stamps.push(path, contentStamp(node));
     if (node?.kind !== 'folder' || path === '/proc') continue;
-    for (const [name, { kind }] of files.children(path)) {
+    for (const [name, { kind }] of unlessFileError(() => [...files.children(path)]) ?? []) {
       const child = joinPath(path, name);
       const isSearched = kind === 'folder' && !name.startsWith('.') && name !== 'node_modules';
       if (isSearched || (kind === 'file' && isWatched(child))) paths.add(child);

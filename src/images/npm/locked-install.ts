@@ -1,17 +1,18 @@
 // Differences from the original, beyond those in the manual:
-// - Lock files are never written. npm chooses the versions that are not locked, with a warning, and ignores
-//   `resolutions` and pnpm's overrides.
+// - Lock files are never written. npm chooses the versions that are not locked, with a warning.
 // - `node_modules` has npm's flat layout, without links or Plug'n'Play. So importing an undeclared package may work
 //   only here.
-// - There are no workspaces, catalogs or patches. `.yarnrc.yml` and `pnpm-workspace.yaml` are not read.
+// - There are no workspaces, catalogs or patches. `.yarnrc.yml` is not read, and of `pnpm-workspace.yaml` only
+//   `overrides`.
 import { jsonEqual, type JsonObject } from '../../base/index.ts';
 import { doWork, type Work } from '../../linux/lib/index.ts';
 import { exactRange, hoist } from './hoist.ts';
-import { type LockedPackage, type Lockfile, dependenciesOf, installedFields } from './lockfile.ts';
-import { type Installed, runOnMachine } from './machine-install.ts';
+import { type LockedPackage, type Lockfile, dependenciesOf, withRanges } from './lockfile.ts';
+import type { Installed } from './machine-install.ts';
 import { type NpmCall, fieldsOf } from './npm-project.ts';
+import { type Override, runWithOverrides } from './overrides.ts';
 import { type PackageFiles, findPackages } from './place-packages.ts';
-import { safeLock, safeManifest, splitPackage } from './registry-only.ts';
+import { safeLock, splitPackage } from './registry-only.ts';
 
 /**
  * Makes the machine's npm install what a lock file of yarn or pnpm says, by giving it an equivalent package-lock.json.
@@ -22,10 +23,11 @@ export async function installLocked(
   args: readonly string[],
   manifest: JsonObject,
   lockfile: Lockfile,
+  overrides: readonly Override[],
 ): Promise<Installed | number> {
   const named = new Set(call.words.map((word) => splitPackage(word)[0]));
   const lock = { ...lockfile, direct: new Map([...lockfile.direct].filter(([name]) => !named.has(name))) };
-  const pinned = withRanges({ ...manifest, overrides: undefined }, (name) => {
+  const pinned = withRanges(manifest, (name) => {
     const locked = lock.packages.get(lock.direct.get(name) ?? '');
     return locked && exactRange(name, locked);
   });
@@ -36,7 +38,7 @@ export async function installLocked(
     );
   // An empty entry for the project makes npm work out again which packages are only for development.
   const run = (tree: JsonObject) =>
-    runOnMachine(call, args, safeManifest(pinned), safeLock({ lockfileVersion: 3, packages: { '': {}, ...tree } }));
+    runWithOverrides(call, args, pinned, safeLock({ lockfileVersion: 3, packages: { '': {}, ...tree } }), overrides);
 
   const tree = await layOut(new Map());
   let result = await run(tree);
@@ -48,16 +50,6 @@ export async function installLocked(
   const ranges = dependenciesOf(manifest);
   const unpinned = withRanges(result.manifest, (name) => (lock.direct.has(name) ? ranges.get(name) : undefined));
   return { ...result, manifest: unpinned };
-}
-
-/** Replaces the ranges of a package.json, except where `rangeOf` returns undefined. */
-function withRanges(manifest: JsonObject, rangeOf: (name: string) => unknown): JsonObject {
-  const changed = { ...manifest };
-  for (const field of installedFields.filter((name) => name in manifest))
-    changed[field] = Object.fromEntries(
-      Object.entries(fieldsOf(manifest[field])).map(([name, range]) => [name, rangeOf(name) ?? range]),
-    );
-  return changed;
 }
 
 function* findPeerNames(files: PackageFiles): Work<ReadonlyMap<string, readonly string[]>> {

@@ -24,14 +24,26 @@ export interface Lockfile {
   readonly direct: ReadonlyMap<string, string>;
   /** The names of the dependencies that make the lock file outdated. */
   readonly outdated: readonly string[];
+  /** True if it was written with this entry of `resolutions` or `overrides`. */
+  follows(key: string, range: string): boolean;
 }
 
 /** The fields of a package.json whose packages are installed. If a name is in several, the last one counts. */
-export const installedFields = ['devDependencies', 'dependencies', 'optionalDependencies'] as const;
+const installedFields = ['devDependencies', 'dependencies', 'optionalDependencies'] as const;
 
 /** The entries of all `installedFields` together. */
 export function dependenciesOf(manifest: JsonObject): ReadonlyMap<string, unknown> {
   return new Map(installedFields.flatMap((field) => Object.entries(fieldsOf(manifest[field]))));
+}
+
+/** Replaces the ranges of a package.json, except where `rangeOf` returns undefined. */
+export function withRanges(manifest: JsonObject, rangeOf: (name: string) => unknown): JsonObject {
+  const changed = { ...manifest };
+  for (const field of installedFields.filter((name) => name in manifest))
+    changed[field] = Object.fromEntries(
+      Object.entries(fieldsOf(manifest[field])).map(([name, range]) => [name, rangeOf(name) ?? range]),
+    );
+  return changed;
 }
 
 /** Parses the last document, because pnpm may lock its own version in a first one. Scalars stay strings. Throws NpmError. */

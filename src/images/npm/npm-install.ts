@@ -14,6 +14,7 @@ import {
   writeJson,
 } from './npm-project.ts';
 import { runEvents } from './npm-scripts.ts';
+import { readOverrides, runWithOverrides } from './overrides.ts';
 import { addPnpm, placePackages } from './place-packages.ts';
 import { noteUnsavedLock, readProjectLock } from './project-lock.ts';
 import { pruneDevPackages } from './prune.ts';
@@ -110,7 +111,10 @@ async function installProject(
   // The machine's folder starts empty, so pruning is installing.
   const args = [command === 'prune' ? 'install' : command, ...omitted.map((kind) => `--omit=${kind}`)];
   const oldLock = lockfile === undefined ? lock && safeLock(lock) : undefined;
-  const result = await (lockfile ? installLocked(call, args, root, lockfile) : runOnMachine(call, args, root, oldLock));
+  const overrides = readOverrides(call, manifest, lockfile);
+  const result = await (lockfile
+    ? installLocked(call, args, root, lockfile, overrides)
+    : runWithOverrides(call, args, root, oldLock, overrides));
   if (typeof result === 'number') return result;
   if (places) await doWork(process, placePackages(call, await withoutAddons(call, result)));
   if (saves && words.length > 0) {

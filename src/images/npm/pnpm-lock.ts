@@ -46,7 +46,8 @@ function compare(project: JsonObject, manifest: JsonObject, overrides: JsonObjec
       direct.set(name, idOf(name, version));
   }
   const names = new Set([...wanted.keys(), ...recorded.keys()]);
-  return { direct, outdated: [...names].filter((name) => !direct.has(name)) };
+  const follows = (key: string, range: string) => overrides[key] === range;
+  return { direct, outdated: [...names].filter((name) => !direct.has(name)), follows };
 }
 
 /** A reference is a version, or for an alias the key of another package. */

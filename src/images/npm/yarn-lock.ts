@@ -32,7 +32,8 @@ export function* readYarnLock(text: string, manifest: JsonObject): Work<Lockfile
   const isCurrent = (name: string) =>
     direct.has(name) && (!isBerry || direct.get(name) === idOf(name, recorded.get(name)));
   const names = new Set([...wanted.keys(), ...recorded.keys()]);
-  return { packages, direct, outdated: [...names].filter((name) => !isCurrent(name)) };
+  const follows = (path: string, range: string) => packages.has(`${resolvedName(path)}@${range}`);
+  return { packages, direct, outdated: [...names].filter((name) => !isCurrent(name)), follows };
 }
 
 type Entries = readonly (readonly [key: string, value: unknown])[];
@@ -41,15 +42,17 @@ type IdLookup = (name: string, range: unknown) => string;
 /** Berry lists a package that `resolutions` overrides only under its new range. */
 function createIdLookup(entries: Entries, resolutions: JsonObject): IdLookup {
   const ids = new Set(entries.flatMap(([key]) => descriptorsOf(key)));
-  const overridden = new Map<string, unknown>();
-  for (const [path, range] of Object.entries(resolutions)) {
-    const parts = path.split('/');
-    overridden.set(splitPackage(parts.slice(parts.at(-2)?.startsWith('@') ? -2 : -1).join('/'))[0], range);
-  }
+  const overridden = new Map(Object.entries(resolutions).map(([path, range]) => [resolvedName(path), range]));
   return (name, range) => {
     const id = withoutProtocol(`${name}@${range}`);
     return ids.has(id) || !overridden.has(name) ? id : withoutProtocol(`${name}@${overridden.get(name)}`);
   };
+}
+
+/** The package at the end of a key of `resolutions`. */
+function resolvedName(path: string): string {
+  const parts = path.split('/');
+  return splitPackage(parts.slice(parts.at(-2)?.startsWith('@') ? -2 : -1).join('/'))[0];
 }
 
 function lockedPackageOf(id: string, entry: JsonObject, idOf: IdLookup): LockedPackage {

@@ -1,5 +1,4 @@
 // Differences from the original, beyond those in the manual:
-// - The numbers in `errno` are WebAssembly's: a refused connection is `[Errno 14]`, not 111. The names are right.
 // - The standard library is not a folder of the container. `tkinter`, `curses`, `readline`, `resource`, `dbm` and
 //   `signal.alarm` are missing. A program can't change its own user, or handle SIGQUIT. `-b`, `-d`, `-O`, `-S`, `-v`
 //   and `-X` only give a warning.

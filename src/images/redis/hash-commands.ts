@@ -1,14 +1,5 @@
 import type { Work } from '../../linux/lib/index.ts';
-import {
-  type Call,
-  type RedisCommands,
-  addFloats,
-  addLongs,
-  gather,
-  scanNames,
-  toLong,
-  toPairs,
-} from './redis-command.ts';
+import { type Call, type RedisCommands, addFloats, addLongs, gather, toLong, toPairs } from './redis-command.ts';
 import { type Reply, ok } from './resp.ts';
 
 /** Redis: t_hash.c. */
@@ -25,7 +16,6 @@ export const hashCommands: RedisCommands = {
   hvals: [2, 'reads', ({ keys }, key) => [...keys.read(key, 'hash').values()]],
   hdel: [-3, 'changes', remove],
   'hincrby hincrbyfloat': [4, 'adds', increase],
-  hscan: [-3, 'reads', scan],
 };
 
 function get({ keys }: Call, key: string, field: string): string | null {
@@ -40,14 +30,14 @@ function set(call: Call, key: string, ...words: string[]): Reply {
   const hash = call.keys.read(key, 'hash');
   const before = hash.size;
   for (const [field, value] of toPairs(call, words)) hash.set(field, value);
-  call.keys.store(key, 'hash', hash);
+  call.keys.store(key, 'hash', hash, call.name.startsWith('hincrby') ? call.name : 'hset');
   return call.name === 'hmset' ? ok : hash.size - before;
 }
 
 function remove({ keys }: Call, key: string, ...fields: string[]): Reply {
   const hash = keys.read(key, 'hash');
   const removed = fields.filter((field) => hash.delete(field)).length;
-  if (removed > 0) keys.store(key, 'hash', hash);
+  if (removed > 0) keys.store(key, 'hash', hash, 'hdel');
   return removed;
 }
 
@@ -59,8 +49,4 @@ function increase(call: Call, key: string, field: string, step: string): Reply {
       : addFloats(old, step);
   set(call, key, field, `${sum}`);
   return sum;
-}
-
-function scan(call: Call, key: string, ...words: string[]): Work<Reply> {
-  return scanNames(call.keys.read(key, 'hash').keys(), words, (field) => [field, get(call, key, field)]);
 }

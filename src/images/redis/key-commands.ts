@@ -1,14 +1,14 @@
 import type { Work } from '../../linux/lib/index.ts';
-import { type Call, type RedisCommands, gather, matching, refuse, scanNames, toInteger } from './redis-command.ts';
+import { type Call, type RedisCommands, gather, matching, refuse, toInteger } from './redis-command.ts';
 import { type Reply, ok } from './resp.ts';
 
 /** Commands for keys of every type. Redis: db.c, expire.c. */
 export const keyCommands: RedisCommands = {
-  'del unlink': [-2, 'changes', ({ keys }, ...names) => names.filter((key) => keys.remove(key)).length],
-  'exists touch': [-2, 'reads', ({ keys }, ...names) => names.filter((key) => keys.find(key) !== undefined).length],
-  type: [2, 'reads', ({ keys }, key) => ({ kind: 'status', text: keys.find(key)?.type ?? 'none' })],
+  'del unlink': [-2, 'changes', ({ keys }, ...names) => names.filter((key) => keys.remove(key, 'del')).length],
+  exists: [-2, 'reads', ({ keys }, ...names) => names.filter((key) => keys.inspect(key) !== undefined).length],
+  touch: [-2, 'reads', ({ keys }, ...names) => names.filter((key) => keys.find(key) !== undefined).length],
+  type: [2, 'reads', ({ keys }, key) => ({ kind: 'status', text: keys.inspect(key)?.type ?? 'none' })],
   keys: [2, 'reads', list],
-  scan: [-2, 'reads', scan],
   dbsize: [1, 'reads', count],
   'rename renamenx': [3, 'adds', rename],
   'expire pexpire expireat pexpireat': [-3, 'changes', expire],
@@ -21,12 +21,6 @@ function* list({ keys }: Call, pattern: string): Work<Reply> {
   return yield* matching(yield* keys.keys(), pattern);
 }
 
-function* scan({ keys }: Call, ...words: string[]): Work<Reply> {
-  return yield* scanNames(yield* keys.keys(), words, (key, type) =>
-    type === undefined || keys.find(key)?.type === type ? [key] : [],
-  );
-}
-
 function* count({ keys }: Call): Work<Reply> {
   return (yield* keys.keys()).length;
 }
@@ -34,8 +28,11 @@ function* count({ keys }: Call): Work<Reply> {
 function rename({ keys, name }: Call, from: string, to: string): Reply {
   const entry = keys.find(from) ?? refuse('no such key');
   if (name === 'renamenx' && keys.find(to) !== undefined) return 0;
-  keys.remove(from);
+  if (from === to) return ok;
+  keys.remove(to);
   keys.put(to, entry);
+  keys.remove(from, 'rename_from');
+  keys.notify('rename_to', to);
   return name === 'renamenx' ? 1 : ok;
 }
 
@@ -53,13 +50,19 @@ function expire(call: Call, key: string, time: string, ...words: string[]): Repl
   ]);
   const isWanted = words.every((word) => holds.get(word.toLowerCase()) ?? refuse(`Unsupported option ${word}`));
   if (entry === undefined || !isWanted) return 0;
-  keys.put(key, { ...entry, expiresAtMs });
+  // A command that is repeated must keep the key, because a later one may have given it more time.
+  if (expiresAtMs <= call.nowMs && call.session.connection !== undefined) {
+    keys.remove(key, 'del');
+    call.repeatAs = ['del', key];
+    return 1;
+  }
+  keys.put(key, { ...entry, expiresAtMs }, 'expire');
   call.repeatAs = ['pexpireat', key, `${expiresAtMs}`];
   return 1;
 }
 
 function timeToLive({ keys, name, nowMs }: Call, key: string): Reply {
-  const entry = keys.find(key);
+  const entry = keys.inspect(key);
   if (entry?.expiresAtMs === undefined) return entry === undefined ? -2 : -1;
   return Math.round((entry.expiresAtMs - (name.endsWith('ttl') ? nowMs : 0)) / (name.startsWith('p') ? 1 : 1000));
 }
@@ -67,12 +70,12 @@ function timeToLive({ keys, name, nowMs }: Call, key: string): Reply {
 function persist({ keys }: Call, key: string): Reply {
   const entry = keys.find(key);
   if (entry?.expiresAtMs === undefined) return 0;
-  keys.put(key, { ...entry, expiresAtMs: undefined });
+  keys.put(key, { ...entry, expiresAtMs: undefined }, 'persist');
   return 1;
 }
 
 function* flush(call: Call): Work<Reply> {
-  for (const keys of call.name === 'flushall' ? call.server.databases : [call.keys])
+  for (const keys of call.name === 'flushall' ? call.server.databases.values() : [call.keys])
     yield* gather(keys.entries.keys(), (key) => [keys.remove(key)]);
   return ok;
 }

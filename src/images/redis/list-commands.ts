@@ -34,7 +34,7 @@ function push({ keys, name }: Call, key: string, ...items: string[]): Reply {
   if (name.endsWith('x') && list.length === 0) return 0;
   if (name.startsWith('l')) list.unshift(...items.reverse());
   else list.push(...items);
-  keys.store(key, 'list', list);
+  keys.store(key, 'list', list, name.startsWith('l') ? 'lpush' : 'rpush');
   return list.length;
 }
 
@@ -43,7 +43,7 @@ function pop({ keys, name }: Call, key: string, count?: string): Reply {
   const list = keys.read(key, 'list');
   if (list.length === 0) return count === undefined ? null : { kind: 'no array' };
   const items = name.includes('l') ? list.splice(0, wanted) : list.splice(Math.max(0, list.length - wanted)).reverse();
-  keys.store(key, 'list', list);
+  if (wanted > 0) keys.store(key, 'list', list, name.includes('l') ? 'lpop' : 'rpop');
   return count === undefined ? (items[0] ?? null) : items;
 }
 
@@ -65,7 +65,7 @@ function range({ keys }: Call, key: string, first: string, last: string): string
 }
 
 function trim(call: Call, key: string, first: string, last: string): Reply {
-  call.keys.store(key, 'list', range(call, key, first, last));
+  call.keys.store(key, 'list', range(call, key, first, last), 'ltrim');
   return ok;
 }
 
@@ -73,7 +73,7 @@ function replace({ keys }: Call, key: string, index: string, item: string): Repl
   const list = keys.read(key, 'list');
   if (list.at(toInteger(index)) === undefined) refuse(list.length === 0 ? 'no such key' : 'index out of range');
   list.splice(Number(index), 1, item);
-  keys.store(key, 'list', list);
+  keys.store(key, 'list', list, 'lset');
   return ok;
 }
 
@@ -83,7 +83,7 @@ function insert({ keys }: Call, key: string, side: string, neighbour: string, it
   const at = list.indexOf(neighbour);
   if (at < 0) return list.length === 0 ? 0 : -1;
   list.splice(at + Number(side.toLowerCase() === 'after'), 0, item);
-  keys.store(key, 'list', list);
+  keys.store(key, 'list', list, 'linsert');
   return list.length;
 }
 
@@ -92,7 +92,7 @@ function* remove({ keys }: Call, key: string, count: string, unwanted: string): 
   const turn = (items: string[]) => (count.startsWith('-') ? items.toReversed() : items);
   const list = keys.read(key, 'list');
   const kept = turn(yield* gather(turn(list), (item) => (item === unwanted && left-- > 0 ? [] : [item])));
-  if (kept.length < list.length) keys.store(key, 'list', kept);
+  if (kept.length < list.length) keys.store(key, 'list', kept, 'lrem');
   return list.length - kept.length;
 }
 

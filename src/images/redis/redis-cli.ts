@@ -71,10 +71,10 @@ export const redisCli = defineCommand({
         const refusal = value === undefined ? undefined : errorIn(await client.ask([name, fromUnicode(value)]));
         if (refusal !== undefined) await process.complain(`${name} failed: ${refusal}`);
       }
-      const words = scans ? ['keys', pattern ?? '*'] : operands;
+      if (scans) return await listKeys(process, client, fromUnicode(pattern ?? '*'));
       const printsRaw = forcesRaw || (process.file(1)?.terminal === undefined && !forcesTypes);
-      if (words.length === 0) return await runLines(process, client, printsRaw, `${host}:${port}`, database);
-      return (await run(process, client, printsRaw, words.map(fromUnicode))) || !failsOnError ? 0 : 1;
+      if (operands.length === 0) return await runLines(process, client, printsRaw, `${host}:${port}`, database);
+      return (await run(process, client, printsRaw, operands.map(fromUnicode))) || !failsOnError ? 0 : 1;
     } catch (error) {
       if (error instanceof NetworkError)
         return process.complain(`Could not connect to Redis at ${host}:${port}: ${errorText(error)}`);
@@ -83,6 +83,17 @@ export const redisCli = defineCommand({
     }
   },
 });
+
+async function listKeys(process: Process, client: RedisClient, pattern: string): Promise<number> {
+  let cursor = '0';
+  do {
+    const reply = await client.ask(['scan', cursor, 'match', pattern]);
+    if (!Array.isArray(reply)) return process.complain(`SCAN error: ${errorIn(reply)}`);
+    cursor = String(reply[0]);
+    for (const key of reply[1] as string[]) await process.write(1, toBytes(`${key}\n`));
+  } while (cursor !== '0');
+  return 0;
+}
 
 async function runLines(process: Process, client: RedisClient, printsRaw: boolean, address: string, database = '0') {
   let selected = database;

@@ -6,6 +6,8 @@ import { RedisError, type Reply, errorIn, fromUnicode, toUnicode, writeReply } f
 export interface RedisClient {
   readonly connection: Connection;
   readonly reader: RespReader;
+  /** Sends a command that has no answer. */
+  send(words: string[]): Promise<void>;
   ask(words: string[]): Promise<Reply>;
 }
 
@@ -13,14 +15,17 @@ export interface RedisClient {
 export async function connectToRedis(process: Process, host: string, port: number): Promise<RedisClient> {
   const connection = await connectTo(process, host, port);
   const reader = new RespReader(process, () => connection.read());
+  const send = async (words: string[]) =>
+    doWork(
+      process,
+      writeReply(words, 2, (part) => connection.write(part)),
+    );
   return {
     connection,
     reader,
+    send,
     async ask(words) {
-      await doWork(
-        process,
-        writeReply(words, 2, (part) => connection.write(part)),
-      );
+      await send(words);
       return reader.reply();
     },
   };

@@ -1,7 +1,9 @@
+import { serverText } from '../../base/index.ts';
 import { matchesPattern } from '../../linux/shell/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import type { Keyspace } from './keyspace.ts';
-import type { RedisSession, RedisState } from './redis-state.ts';
+import type { RedisSession } from './redis-session.ts';
+import type { RedisState } from './redis-state.ts';
 import { RedisError, type Reply } from './resp.ts';
 
 /** One command of one client. */
@@ -29,6 +31,11 @@ export type RedisCommands = Readonly<Record<string, RedisCommand>>;
 /** Refuses the command with ERR. */
 export function refuse(reason = 'syntax error'): never {
   throw new RedisError(`ERR ${reason}`);
+}
+
+/** Refuses a command that the original has. */
+export function refuseCommand(name: string): never {
+  refuse(serverText("this lab's redis does not have the command '{0}'", name));
 }
 
 /** Reads an integer of 64 bits. */
@@ -87,18 +94,4 @@ export function* matching(names: Iterable<string>, pattern: string): Work<string
     yield;
   }
   return found;
-}
-
-/** SCAN and its relatives. COUNT is only a hint, so the first answer has everything. */
-export function* scanNames(
-  names: Iterable<string>,
-  [cursor, ...words]: readonly string[],
-  show: (name: string, type: string | undefined) => Reply[],
-): Work<Reply> {
-  toLong(cursor, 'invalid cursor');
-  if (words.length % 2 !== 0) refuse();
-  const options = new Map(toPairs({ name: 'scan' }, words).map(([name, value]) => [name.toLowerCase(), value]));
-  if ([...options.keys()].some((name) => !['match', 'count', 'type'].includes(name))) refuse();
-  const found = yield* matching(names, options.get('match') ?? '*');
-  return ['0', yield* gather(found, (name) => show(name, options.get('type')))];
 }

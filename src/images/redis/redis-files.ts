@@ -1,7 +1,8 @@
 import { type Disposable, serverText } from '../../base/index.ts';
 import { FileError, type Volume } from '../../linux/kernel/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
-import type { RedisSession, RedisState } from './redis-state.ts';
+import type { RedisSession } from './redis-session.ts';
+import type { RedisState } from './redis-state.ts';
 import { EndOfInput, RespReader } from './resp-reader.ts';
 import { RedisError, type Reply, errorIn, writeReply } from './resp.ts';
 
@@ -38,7 +39,10 @@ export class RedisFiles {
     return volume?.sync === undefined ? undefined : this.server.process.system.files.sync([volume]);
   }
 
-  /** Loads the data of the last run. A last command that is cut off is left out. Throws RedisError or FileError. */
+  /**
+   * Loads the data of the last run. A last command that is cut off is left out, if `aof-load-truncated` allows it.
+   * Throws RedisError or FileError.
+   */
   async load(session: RedisSession): Promise<void> {
     const { server } = this;
     const { files } = server.process.system;
@@ -47,12 +51,16 @@ export class RedisFiles {
       const chunks = [files.readFile(path)];
       const reader = new RespReader(server.process, async () => chunks.pop());
       try {
-        while (errorIn(await server.alone(server.execute(session, await reader.command()))) === undefined);
-        throw new RedisError(
-          serverText("Bad file format reading {0}: this lab's redis reads only its own files", path),
-        );
+        while (reader.hasMore || chunks[0]?.length) {
+          if (errorIn(await server.alone(server.execute(session, await reader.command()))) === undefined) continue;
+          throw new RedisError(
+            serverText("Bad file format reading {0}: this lab's redis reads only its own files", path),
+          );
+        }
       } catch (error) {
         if (!(error instanceof EndOfInput)) throw error;
+        if (this.appends && !server.settings.isOn('aof-load-truncated'))
+          throw new RedisError(`Unexpected end of file reading the append only file ${path}`);
       }
       server.log(`DB loaded from ${this.appends ? 'append only file' : 'disk'}`);
     }

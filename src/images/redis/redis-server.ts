@@ -1,10 +1,10 @@
 // Differences from the original, beyond those in the manual:
 // - A replica (`replicaof`) does a full sync on every connection.
-// - Every eviction policy removes the oldest keys. Only the data, at most 16 MiB, count for the memory limit.
-// - SCAN returns everything at once.
-// - Settings that redis-settings.ts lacks have no effect.
+// - Eviction compares all keys, not samples. Only the data, at most 16 MiB, count for the memory limit.
+// - Only commands that change nothing report the event `keymiss`. LMOVE reports its pop before its push.
+// - Each version words the errors of its configuration as Redis 7.0 does.
 import { type Disposable, createDeferred } from '../../base/index.ts';
-import { FileError, type Program } from '../../linux/kernel/index.ts';
+import type { Program } from '../../linux/kernel/index.ts';
 import {
   type Connection,
   defineCommand,
@@ -19,13 +19,17 @@ import { keyCommands } from './key-commands.ts';
 import { listCommands } from './list-commands.ts';
 import { refuse } from './redis-command.ts';
 import { followMaster, replicationCommands } from './redis-replication.ts';
-import { readRedisSettings, settingNames } from './redis-settings.ts';
-import { RedisSession, RedisState } from './redis-state.ts';
+import { logLine } from './redis-log.ts';
+import { readRedisSettings } from './read-settings.ts';
+import { RedisSession } from './redis-session.ts';
+import { RedisState } from './redis-state.ts';
 import { RedisError } from './resp.ts';
 import { RespReader } from './resp-reader.ts';
+import { scanCommands } from './scan-commands.ts';
 import { serverCommands } from './server-commands.ts';
 import { sessionCommands } from './session-commands.ts';
 import { setCommands } from './set-commands.ts';
+import { implementedSettings } from './setting-table.ts';
 import { sortedSetCommands } from './sorted-set-commands.ts';
 import { stringCommands } from './string-commands.ts';
 import { becomeRedisUser, daemonize, isDenied, listen } from './redis-start.ts';
@@ -40,6 +44,7 @@ const commands = new Map(
     ...hashCommands,
     ...setCommands,
     ...sortedSetCommands,
+    ...scanCommands,
     ...sessionCommands,
     ...serverCommands,
     ...replicationCommands,
@@ -50,7 +55,12 @@ const commands = new Map(
 export const redisServer: Program = defineCommand({
   summary: "Serve a key-value store with Redis' protocol",
   usage: '[FILE] [--SETTING VALUE...]...',
-  details: ['Settings, which override those of FILE:', ...settingNames].join('\n  --'),
+  details: [
+    'Settings, which override those of FILE:',
+    ...Object.keys(implementedSettings),
+    'include',
+    'rename-command',
+  ].join('\n  --'),
   syntax: 'operands',
   helpFlags: '-h',
   flags: {
@@ -67,13 +77,11 @@ export const redisServer: Program = defineCommand({
       await becomeRedisUser(process);
       server = new RedisState(process, await readRedisSettings(process), commands);
     } catch (error) {
-      if (error instanceof FileError)
-        return process.complain(`Fatal error, can't open config file '${process.args[1]}': ${error.message}`);
-      if (!(error instanceof RedisError)) return reportStartFailure(process, error);
-      return process.complain(`*** FATAL CONFIG FILE ERROR ***\n${error.message.replace('ERR ', '')}`);
+      return reportStartFailure(process, error);
     }
     const port = Number(server.settings.get('port'));
-    server.log(`Redis is starting. This is the lab's own server in the place of Redis ${server.version}.`);
+    const greeting = `Redis is starting. This is the lab's own server in the place of Redis ${server.version}.`;
+    process.post(1, logLine(server, greeting, '*')); // no setting hides this line
     if (daemonize(server, redisServer)) return 0;
     server.log(`Running mode=standalone, port=${port}.`);
     const folder = process.path(server.settings.get('dir'));
@@ -85,29 +93,40 @@ export const redisServer: Program = defineCommand({
       server.log(`Can't open or create append-only dir appendonlydir: ${error.message}`, '#');
       return 1;
     }
-    await server.files.load(new RedisSession());
+    await server.files.load(new RedisSession(server));
     let lastId = 0;
     if (!listen(server, (connection, ip) => serve(server, connection, ip, ++lastId))) return 1;
-    for (const signal of ['TERM', 'INT'] as const)
-      process.handle(signal, () => void server.alone(server.execute(new RedisSession(), ['shutdown'])));
+    process.handle('TERM', () => shutDown(server, 'shutdown-on-sigterm'));
+    process.handle('INT', () => shutDown(server, 'shutdown-on-sigint'));
     server.log('Ready to accept connections tcp');
     followMaster(server);
     return process.exited;
   },
 });
 
+function shutDown(server: RedisState, setting: 'shutdown-on-sigterm' | 'shutdown-on-sigint'): void {
+  const how = server.settings.get(setting).match(/\w*save/) ?? [];
+  void server.alone(server.execute(new RedisSession(server), ['shutdown', ...how]));
+}
+
 async function serve(server: RedisState, connection: Connection, ip: string, id: number): Promise<void> {
   const isLoggedIn = server.settings.get('requirepass') === '';
-  const session = Object.assign(new RedisSession(connection), { id, ip, isLoggedIn });
+  const session = Object.assign(new RedisSession(server, connection), { id, ip, isLoggedIn });
   const reader = new RespReader(server.process, () => connection.read());
   try {
-    if (server.sessions.add(session).size > redisClientsMax) refuse('max number of clients reached');
+    const clientsMax = Math.min(server.settings.number('maxclients'), redisClientsMax);
+    if (server.sessions.add(session).size > clientsMax) refuse('max number of clients reached');
     if (isDenied(server, ip))
       throw new RedisError(
         'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user. In this mode connections are only accepted from the loopback interface.',
       );
     for (let next = reader.command(); ;) {
+      session.idleSinceMs = server.process.system.nowMs();
+      server.chores.plan();
       const words = await next;
+      session.idleSinceMs = Infinity;
+      const queryBytes = words.reduce((sum, { length }) => sum + length, 0);
+      if (queryBytes > server.settings.number('client-query-buffer-limit')) return;
       // As in Redis: a web page must not be able to send commands.
       if (/^(?:post|host:)$/i.test(words[0] ?? '')) return;
       next = reader.command(); // reading on shows if the client leaves while it waits

@@ -1,152 +1,125 @@
 import { serverText } from '../../base/index.ts';
-import { type DatabaseServer, folderName, type Process } from '../../linux/kernel/index.ts';
-import { fileErrorOf, scriptLinesOf, StartFailure, warnOfFlag, writeErrorIn } from '../../linux/lib/index.ts';
+import type { DatabaseServer } from '../../linux/kernel/index.ts';
+import { moduleCommand, originalCommandNames } from './command-names.ts';
 import { refuse } from './redis-command.ts';
-import { fromUnicode, splitLine } from './resp.ts';
-import { directiveProblem, isKnownDirective } from './redis-directives.ts';
+import { compareVersions } from './setting-forms.ts';
+import {
+  formerNames,
+  ignoredSettings,
+  implementedSettings,
+  refusedSettings,
+  type Setting,
+  type SettingName,
+} from './setting-table.ts';
 
-const settingsMax = 500;
-const filesMax = 32;
+const renamedMax = 500;
+const valueLengthMax = 4096;
 
-const defaults = {
-  port: '6379',
-  bind: '* -::*',
-  dir: '',
-  dbfilename: 'dump.rdb',
-  save: '3600 1 300 100 60 10000',
-  appendonly: 'no',
-  appendfsync: 'everysec',
-  appendfilename: 'appendonly.aof',
-  requirepass: '',
-  masterauth: '',
-  replicaof: '',
-  maxmemory: '0',
-  'maxmemory-policy': 'noeviction',
-  databases: '16',
-  daemonize: 'no',
-  'protected-mode': 'no',
-  'stop-writes-on-bgsave-error': 'yes',
-};
+/** A setting with its present name, and what the lab does with it. */
+export interface KnownSetting extends Setting {
+  readonly name: string;
+  readonly support: 'implemented' | 'refused' | 'ignored';
+}
 
-/** Settings that would mislead without their effect. */
-const refused = ['cluster-enabled', 'sentinel', 'tls-port', 'aclfile', 'user', 'loadmodule', 'include'];
+const known: ReadonlyMap<string, KnownSetting> = new Map(
+  (
+    [
+      ['implemented', implementedSettings],
+      ['refused', refusedSettings],
+      ['ignored', ignoredSettings],
+    ] as const
+  ).flatMap(([support, table]) =>
+    Object.entries(table).map(([name, setting]) => [name, { ...setting, name, support }] as const),
+  ),
+);
 
-/** Redis' configuration. Settings that the lab does not know are kept, but have no effect. */
+/** Refuses a setting that the original has. */
+export function refuseSetting(name: string): never {
+  refuse(serverText("this lab's redis does not have '{0}'", name));
+}
+
+/** Redis' configuration. */
 export class RedisSettings {
-  readonly values = new Map<string, string>(Object.entries(defaults));
+  /** The image's version. Undefined for a distribution's package, which then takes the names of all versions. */
+  readonly version: string | undefined;
   /** The commands of `rename-command`, by the name that clients send. '': that name is gone. */
   readonly renamed = new Map<string, string>();
-  private hasOwnSaves = false;
+  private readonly changed = new Map<string, string>();
+
+  constructor(version: string | undefined) {
+    this.version = version;
+  }
 
   /** A server with the default `save` is a cache, although it does save now and then. */
   get role(): DatabaseServer['role'] {
     if (this.get('replicaof') !== '') return 'replica';
-    return this.hasOwnSaves || this.get('appendonly') === 'yes' ? 'store' : 'cache';
+    return this.changed.get('save') || this.isOn('appendonly') ? 'store' : 'cache';
   }
 
-  get(name: keyof typeof defaults): string {
-    return this.values.get(name) ?? '';
+  get(name: SettingName): string {
+    return this.valueOf(known.get(name) as KnownSetting);
   }
 
-  /** An empty name disables the command. Throws RedisError. */
-  renameCommand(words: readonly string[]): void {
-    const [from = '', to = ''] = words.map((word) => word.toLowerCase());
-    if (words.length !== 2) refuse('wrong number of arguments');
-    if (this.renamed.size > settingsMax) refuse('the configuration is too long');
-    this.renamed.set(from, '');
-    if (to !== '') this.renamed.set(to, from);
+  number(name: SettingName): number {
+    return Number(this.get(name));
+  }
+
+  isOn(name: SettingName): boolean {
+    return this.get(name) === 'yes';
+  }
+
+  /** True from this version on, and if the version is unknown. */
+  isAtLeast(version: string): boolean {
+    return compareVersions(this.version, version) >= 0;
+  }
+
+  /** The setting of a present or a former name. Undefined if this version of Redis lacks the name. */
+  find(given: string): KnownSetting | undefined {
+    const name = given.toLowerCase();
+    const setting = known.get(name);
+    if (setting === undefined) return known.get(formerNames.get(name) ?? '');
+    const isGone = setting.until !== undefined && compareVersions(this.version, setting.until) > 0;
+    return this.isAtLeast(setting.since ?? '0') && !isGone ? setting : undefined;
+  }
+
+  /** The values of all names that this version has. */
+  all(): Map<string, string> {
+    const values = new Map<string, string>();
+    for (const name of [...known.keys(), ...formerNames.keys()]) {
+      const setting = this.find(name);
+      if (setting !== undefined) values.set(name, this.valueOf(setting));
+    }
+    return values;
+  }
+
+  /** Checks a value, and returns the function that stores it. Throws RedisError. */
+  prepare(setting: KnownSetting, given: string): () => void {
+    if (given.length > valueLengthMax) refuse('the configuration is too long');
+    const value = setting.form.read(given, { version: this.version, current: this.valueOf(setting) });
+    if (setting.support === 'refused' && value !== setting.initial) refuseSetting(setting.name);
+    return () => void this.changed.set(setting.name, value);
   }
 
   /** Throws RedisError. */
-  set(given: string, value: string): void {
-    const name = modernName(given);
-    if (refused.includes(name) && value !== 'no' && value !== '0')
-      refuse(serverText("this lab's redis does not have '{0}'", name));
-    if (this.values.size > settingsMax || name.length + value.length > 4096) refuse('the configuration is too long');
-    if (name === 'appendonly' && value !== 'yes' && value !== 'no') refuse("argument must be 'yes' or 'no'");
-    if (name === 'port' && !isPort(value)) refuse('argument must be between 0 and 65535 inclusive');
-    if (name === 'replicaof' && value !== '' && !isPort(value.split(' ')[1] ?? '')) refuse('Invalid master port');
-    if (name === 'save') this.hasOwnSaves = value !== '';
-    this.values.set(name, name === 'maxmemory' ? `${toByteCount(value)}` : value);
+  set(name: SettingName, value: string): void {
+    this.prepare(known.get(name) as KnownSetting, value)();
   }
-}
 
-/** The settings that the command line may name without a warning. */
-export const settingNames: readonly string[] = [...Object.keys(defaults), 'include', 'rename-command'];
-
-/** Reads `redis-server [file] [--name value…]…`. Throws RedisError, FileError or StartFailure. */
-export async function readRedisSettings(process: Process): Promise<RedisSettings> {
-  const settings = new RedisSettings();
-  settings.set('dir', process.workingFolder);
-  let saves = '';
-  let number = 0;
-  let fileCount = 0;
-  const apply = async ([name, ...words]: readonly string[]): Promise<void> => {
-    number++;
-    if (name !== undefined) checkLine(process, number, name, words);
-    if (name?.toLowerCase() === 'include') return readFile(words[0] ?? '');
-    if (name?.toLowerCase() === 'rename-command') return settings.renameCommand(words);
-    if (name === 'save') saves = words[0] === '' ? '' : `${saves} ${words.join(' ')}`.trim();
-    if (name !== undefined) settings.set(name, name === 'save' ? saves : words.join(' '));
-  };
-  const split = (line: string) => splitLine(fromUnicode(line)) ?? refuse('Unbalanced quotes in configuration line');
-  const readFile = async (path: string): Promise<void> => {
-    if (++fileCount > filesMax) refuse(`the configuration includes more than ${filesMax} files`);
-    for await (const line of scriptLinesOf(process, path)) await apply(/^\s*#/.test(line) ? [] : split(line));
-  };
-  const args = process.args.slice(1);
-  if (args[0]?.startsWith('--') === false) await readFile(args.shift() ?? '');
-  const lines: string[][] = [];
-  for (const arg of args) {
-    if (arg.startsWith('--')) lines.push(split(arg.slice(2)));
-    else lines.at(-1)?.push(fromUnicode(arg));
+  /** An empty name disables the command. Throws RedisError. */
+  renameCommand(from: string, to: string): void {
+    const exists = (name: string) =>
+      this.renamed.has(name)
+        ? this.renamed.get(name) !== ''
+        : originalCommandNames.has(name) || moduleCommand.test(name);
+    if (!exists(from)) refuse('No such command in rename-command');
+    if (this.renamed.size > renamedMax) refuse('the configuration is too long');
+    const original = this.renamed.get(from) ?? from;
+    this.renamed.set(from, '');
+    if (exists(to)) refuse('Target command name already exists');
+    if (to !== '') this.renamed.set(to, original);
   }
-  number++; // Redis puts an empty line before those of the command line
-  for (const line of lines) {
-    await apply(line);
-    const [name = ''] = line;
-    if (!settingNames.includes(modernName(name))) warnOfFlag(process, `--${name}`);
+
+  private valueOf({ name, initial }: KnownSetting): string {
+    return this.changed.get(name) ?? initial;
   }
-  return settings;
-}
-
-function checkLine(process: Process, number: number, given: string, values: readonly string[]): void {
-  const name = modernName(given);
-  const version = process.variable('REDIS_VERSION') ?? '7.0.15';
-  const problem = directiveProblem(name, values, version) ?? pathProblem(process, name, values[0] ?? '');
-  const line = [given, ...values].join(' ');
-  if (problem === undefined) {
-    if (!isKnownDirective(name))
-      process.post(
-        2,
-        serverText(
-          'The lab does not know \'{0}\'. On a real cluster this would stop Redis with "Bad directive", unless it is newer than Redis 7.0.\n',
-          given,
-        ),
-      );
-  } else
-    throw new StartFailure(
-      `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line ${number}\n>>> '${line}'\n${problem}`,
-    );
-}
-
-function pathProblem(process: Process, name: string, path: string): string | undefined {
-  const { files, spec } = process.system;
-  // A distribution's package brings folders that the lab's package lacks.
-  if (process.variable('REDIS_VERSION') === undefined || spec.isBuildStep) return undefined;
-  if (name === 'dir') return fileErrorOf(() => files.get(`${process.path(path)}/`))?.message;
-  if (name !== 'logfile' || !/^\/(?!dev\/|proc\/)/.test(path) || !fileErrorOf(() => files.checkAccess(path, 2)))
-    return undefined;
-  const error = writeErrorIn(process, folderName(path));
-  return error && `Can't open the log file: ${error.message}`;
-}
-
-const modernName = (name: string) => name.toLowerCase().replace('slave', 'replica');
-
-const isPort = (text: string) => /^\d{1,5}$/.test(text) && Number(text) < 65536;
-
-function toByteCount(text: string): number {
-  const [, count, unit = ' ', binary] =
-    /^(\d+)([kmg])?(b)?$/.exec(text.toLowerCase()) ?? refuse('argument must be a memory value');
-  return Number(count) * (binary === undefined ? 1000 : 1024) ** ' kmg'.indexOf(unit);
 }

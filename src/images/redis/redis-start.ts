@@ -1,3 +1,4 @@
+import { serverText } from '../../base/index.ts';
 import { NetworkError } from '../../linux/kernel/net/index.ts';
 import { DeviceFile, type Process, type Program } from '../../linux/kernel/index.ts';
 import { acceptConnections, dropRoot, errorText, isFromEntrypoint, maySwitchUser } from '../../linux/lib/index.ts';
@@ -29,6 +30,16 @@ export function daemonize({ process, settings }: RedisState, program: Program): 
 /** Listens on each address of `bind`. If that fails, logs why and returns false. */
 export function listen(server: RedisState, serve: Parameters<typeof acceptConnections>[2]): boolean {
   const port = Number(server.settings.get('port'));
+  if (port === 0 || server.settings.get('bind') === '') {
+    const hasSocket = server.settings.get('unixsocket') !== '';
+    server.log(
+      hasSocket
+        ? serverText("this lab's redis does not have '{0}'", 'unixsocket')
+        : 'Configured to not listen anywhere, exiting.',
+      '#',
+    );
+    return false;
+  }
   // The network has only IPv4, so an address of IPv6 stands for its counterpart.
   const given = server.settings
     .get('bind')

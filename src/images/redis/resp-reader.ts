@@ -27,6 +27,11 @@ export class RespReader {
     this.read = read;
   }
 
+  /** True if bytes have arrived that are not read yet. */
+  get hasMore(): boolean {
+    return this.text !== '' || this.bytes.length > 0;
+  }
+
   /** Reads an array of strings, or a line that somebody typed. */
   async command(): Promise<string[]> {
     await giveWay(this.process); // a few bytes may have thousands of commands

@@ -1,6 +1,6 @@
-import { serverText } from '../../base/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
-import { type Call, type RedisCommands, gather, matching, refuse, toPairs } from './redis-command.ts';
+import { configure } from './config-command.ts';
+import { type Call, type RedisCommands, gather, refuse, refuseCommand } from './redis-command.ts';
 import { type Reply, ok } from './resp.ts';
 
 /** Commands about the server itself. */
@@ -12,8 +12,8 @@ export const serverCommands: RedisCommands = {
   lastsave: [1, 'reads', ({ server }) => Math.floor(server.files.savedAtMs / 1000)],
   shutdown: [-1, 'reads', shutDown],
   cluster: [-2, 'reads', () => refuse('This instance has cluster support disabled')],
-  'eval evalsha script function fcall xadd xread xreadgroup xgroup xrange acl monitor command role geoadd pfadd setbit':
-    [-1, 'reads', ({ name }) => refuse(serverText("this lab's redis does not have the command '{0}'", name))],
+  'eval evalsha script function fcall xadd xread xreadgroup xgroup xrange acl debug module monitor command role geoadd pfadd setbit':
+    [-1, 'reads', ({ name }) => refuseCommand(name)],
 };
 
 function* info({ server, nowMs }: Call, wanted = 'all'): Work<Reply> {
@@ -21,7 +21,7 @@ function* info({ server, nowMs }: Call, wanted = 'all'): Work<Reply> {
   const replicas = [...server.sessions].filter(({ isReplica }) => isReplica);
   const usedBytes = yield* server.measure();
   const keyspace: Record<string, string> = {};
-  for (const [index, { entries }] of server.databases.entries()) {
+  for (const [index, { entries }] of [...server.databases].sort(([first], [second]) => first - second)) {
     const expiring = yield* gather(entries.values(), (entry) => (entry.expiresAtMs === undefined ? [] : [entry]));
     if (entries.size > 0) keyspace[`db${index}`] = `keys=${entries.size},expires=${expiring.length}`;
   }
@@ -40,6 +40,7 @@ function* info({ server, nowMs }: Call, wanted = 'all'): Work<Reply> {
       maxmemory_policy: settings.get('maxmemory-policy'),
     },
     Persistence: { loading: 0, aof_enabled: Number(server.files.appends) },
+    Stats: { evicted_keys: server.evictedCount },
     Replication: {
       role: master === undefined ? 'master' : 'slave',
       ...(master && {
@@ -48,7 +49,12 @@ function* info({ server, nowMs }: Call, wanted = 'all'): Work<Reply> {
         master_link_status: master.isUp ? 'up' : 'down',
       }),
       connected_slaves: replicas.length,
-      ...Object.fromEntries(replicas.map(({ ip }, index) => [`slave${index}`, `ip=${ip},state=online`])),
+      ...Object.fromEntries(
+        replicas.map(({ ip, announced }, index) => [
+          `slave${index}`,
+          `ip=${announced.ip ?? ip},port=${announced.port ?? 0},state=online`,
+        ]),
+      ),
     },
     Keyspace: keyspace,
   };
@@ -56,27 +62,6 @@ function* info({ server, nowMs }: Call, wanted = 'all'): Work<Reply> {
     .filter(([title]) => ['all', 'default', 'everything', title.toLowerCase()].includes(wanted.toLowerCase()))
     .map(([title, facts]) => [`# ${title}`, ...Object.entries(facts).map((fact) => fact.join(':')), ''].join('\r\n'))
     .join('\r\n');
-}
-
-function* configure({ server: { settings, files } }: Call, action: string, ...words: string[]): Work<Reply> {
-  if (/^get$/i.test(action)) {
-    const names = new Set<string>();
-    for (const word of words)
-      for (const name of yield* matching(settings.values.keys(), word.toLowerCase())) names.add(name);
-    return { kind: 'map', items: [...names].flatMap((name) => [name, settings.values.get(name) ?? '']) };
-  }
-  if (!/^set$/i.test(action)) refuse(`unknown subcommand '${action}'. Try CONFIG HELP.`);
-  for (const [name, value] of toPairs({ name: 'config|set' }, words)) {
-    if (
-      !/^(?:save|appendonly|requirepass|masterauth|maxmemory|maxmemory-policy|protected-mode|stop-writes-on-bgsave-error)$/i.test(
-        name,
-      )
-    )
-      refuse(serverText("this lab's redis can't change '{0}' while it runs", name));
-    settings.set(name, value);
-    if (/^appendonly$/i.test(name) && files.appends) yield* files.save('appendfilename');
-  }
-  return ok;
 }
 
 function* save({ server, name }: Call): Work<Reply> {

@@ -1,6 +1,6 @@
 import { serverText } from '../../base/index.ts';
-import { matchesPattern } from '../../linux/shell/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
+import { sendMessage } from './notifications.ts';
 import { type Call, type RedisCommands, gather, matching, refuse, toInteger } from './redis-command.ts';
 import { RedisError, type Reply, ok } from './resp.ts';
 
@@ -31,7 +31,9 @@ function ping({ session }: Call, text?: string): Reply {
 }
 
 function select({ server, session }: Call, index: string): Reply {
-  if (server.databases[toInteger(index)] === undefined) refuse('DB index is out of range');
+  // Files and masters may have more databases, and their data must not be lost.
+  const count = session.connection === undefined ? Infinity : server.settings.number('databases');
+  if (toInteger(index) < 0 || toInteger(index) >= count) refuse('DB index is out of range');
   session.database = Number(index);
   return ok;
 }
@@ -145,18 +147,8 @@ function subscribe({ session, name }: Call, ...given: string[]): Reply {
 }
 
 function* publish({ server, repeatAs }: Call, channel: string, text: string): Work<Reply> {
-  let count = 0;
-  for (const session of server.sessions) {
-    if (session.isReplica) yield* session.send(repeatAs);
-    const heads = session.channels.has(channel) ? [['message']] : [];
-    for (const pattern of session.patterns) {
-      if (yield* matchesPattern(pattern, channel)) heads.push(['pmessage', pattern]);
-      yield;
-    }
-    for (const head of heads) yield* session.send({ kind: 'push', items: [...head, channel, text] });
-    count += heads.length;
-  }
-  return count;
+  for (const session of server.sessions) if (session.isReplica) yield* session.send(repeatAs);
+  return yield* sendMessage(server, channel, text);
 }
 
 function* describeChannels({ server }: Call, action: string, ...names: string[]): Work<Reply> {

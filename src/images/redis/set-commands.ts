@@ -1,6 +1,7 @@
 import type { Work } from '../../linux/lib/index.ts';
-import { type Call, type RedisCommands, gather, scanNames, toCount } from './redis-command.ts';
+import { type Call, type RedisCommands, gather, toCount } from './redis-command.ts';
 import type { Reply } from './resp.ts';
+import { ScanSet } from './scan-index.ts';
 
 /** Redis: t_set.c. */
 export const setCommands: RedisCommands = {
@@ -15,7 +16,6 @@ export const setCommands: RedisCommands = {
   'sunionstore sinterstore sdiffstore': [-3, 'adds', combineInto],
   spop: [-2, 'changes', draw],
   srandmember: [-2, 'reads', draw],
-  sscan: [-3, 'reads', ({ keys }, key, ...words) => scanNames(keys.read(key, 'set'), words, (member) => [member])],
 };
 
 function has({ keys }: Call, key: string, member: string): number {
@@ -26,14 +26,14 @@ function add({ keys }: Call, key: string, ...members: string[]): number {
   const set = keys.read(key, 'set');
   const before = set.size;
   for (const member of members) set.add(member);
-  if (set.size > before) keys.store(key, 'set', set);
+  if (set.size > before) keys.store(key, 'set', set, 'sadd');
   return set.size - before;
 }
 
 function remove({ keys }: Call, key: string, ...members: string[]): number {
   const set = keys.read(key, 'set');
   const removed = members.filter((member) => set.delete(member)).length;
-  if (removed > 0) keys.store(key, 'set', set);
+  if (removed > 0) keys.store(key, 'set', set, 'srem');
   return removed;
 }
 
@@ -44,8 +44,8 @@ function move(call: Call, from: string, to: string, member: string): Reply {
   return 1;
 }
 
-function* combined({ keys, name }: Call, names: readonly string[]): Work<Set<string>> {
-  const result = new Set<string>();
+function* combined({ keys, name }: Call, names: readonly string[]): Work<ScanSet> {
+  const result = new ScanSet();
   for (const [index, key] of names.entries()) {
     const set = keys.read(key, 'set');
     const isAdded = index === 0 || name.startsWith('sunion');
@@ -64,20 +64,26 @@ function* combine(call: Call, ...names: string[]): Work<Reply> {
 
 function* combineInto(call: Call, key: string, ...names: string[]): Work<Reply> {
   const set = yield* combined(call, names);
-  call.keys.remove(key);
-  call.keys.store(key, 'set', set);
+  if (set.size === 0) call.keys.remove(key, 'del');
+  else call.keys.put(key, { type: 'set', value: set }, call.name);
   yield* call.server.measure(); // the arguments don't show how much was added
   return set.size;
 }
 
 function* draw(call: Call, key: string, count?: string): Work<Reply> {
   const { random } = call.server.process.system.host;
-  const members = [...call.keys.read(key, 'set')];
+  const set = call.keys.read(key, 'set');
+  const members = [...set];
   const turns = members.slice(0, toCount(count ?? '1'));
   const items = yield* gather(turns, () => members.splice(Math.floor(random.next() * members.length), 1));
-  if (call.name === 'spop') {
+  if (call.name === 'spop' && items.length > 0) {
     call.repeatAs = [];
-    for (const member of items) yield* call.server.execute(call.session, ['srem', key, member]);
+    for (const member of items) {
+      set.delete(member);
+      call.server.repeatLater(call.session.database, ['srem', key, member]);
+      yield;
+    }
+    call.keys.store(key, 'set', set, 'spop');
   }
   if (count === undefined) return items[0] ?? null;
   return call.name === 'spop' ? { kind: 'set', items } : items;

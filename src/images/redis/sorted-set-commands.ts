@@ -59,6 +59,7 @@ function* add(call: Call, key: string, ...words: string[]): Work<Reply> {
   const pairs = toPairs(call, words).map(([score, member]) => [toFloat(score), member] as const);
   const set = call.keys.read(key, 'zset');
   let count = 0;
+  let hasChanged = false;
   for (const [given, member] of pairs) {
     const old = set.scores.get(member);
     const score = given + (flags.has('incr') ? (old ?? 0) : 0);
@@ -68,18 +69,20 @@ function* add(call: Call, key: string, ...words: string[]): Work<Reply> {
     takeOut(set, member);
     set.scores.set(member, score);
     set.order.splice(indexOf(set, member), 0, member);
-    call.keys.store(key, 'zset', set);
+    call.keys.store(key, 'zset', set, flags.has('incr') && old !== score ? 'zincr' : undefined);
+    hasChanged ||= old !== score;
     if (flags.has('incr')) return scoreOf(set, member);
     if (old === undefined || (flags.has('ch') && old !== score)) count++;
     yield;
   }
+  if (hasChanged) call.keys.notify('zadd', key);
   return flags.has('incr') ? null : count;
 }
 
-function* remove({ keys }: Call, key: string, members: readonly string[]): Work<Reply> {
+function* remove({ keys, name }: Call, key: string, members: readonly string[]): Work<Reply> {
   const set = keys.read(key, 'zset');
   const { length } = yield* gather(members, (member) => (takeOut(set, member) ? [member] : []));
-  if (length > 0) keys.store(key, 'zset', set);
+  if (length > 0) keys.store(key, 'zset', set, name);
   return length;
 }
 

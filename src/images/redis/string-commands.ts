@@ -41,7 +41,7 @@ function get({ keys }: Call, key: string): string | null {
 
 function getAndDelete(call: Call, key: string): Reply {
   const value = get(call, key);
-  call.keys.remove(key);
+  call.keys.remove(key, 'del');
   return value;
 }
 
@@ -67,7 +67,8 @@ function set(call: Call, key: string, value: string, ...words: string[]): Reply 
   const old = call.keys.find(key);
   if (flags.has(old === undefined ? 'xx' : 'nx')) return before;
   if (flags.has('keepttl')) expiresAtMs = old?.expiresAtMs;
-  call.keys.put(key, { type: 'string', value, expiresAtMs });
+  call.keys.put(key, { type: 'string', value, expiresAtMs }, 'set');
+  if (expiresAtMs !== undefined && !flags.has('keepttl')) call.keys.notify('expire', key);
   call.repeatAs = ['set', key, value, ...(expiresAtMs === undefined ? [] : ['pxat', `${expiresAtMs}`])];
   return flags.has('get') ? before : ok;
 }
@@ -75,7 +76,7 @@ function set(call: Call, key: string, value: string, ...words: string[]): Reply 
 function setMany(call: Call, ...words: string[]): Reply {
   const pairs = toPairs(call, words);
   if (call.name === 'msetnx' && pairs.some(([key]) => call.keys.find(key) !== undefined)) return 0;
-  for (const [key, value] of pairs) call.keys.put(key, { type: 'string', value });
+  for (const [key, value] of pairs) call.keys.put(key, { type: 'string', value }, 'set');
   return call.name === 'msetnx' ? 1 : ok;
 }
 
@@ -85,8 +86,8 @@ function increase(call: Call, key: string, step = '1'): Reply {
   return sum;
 }
 
-function change({ keys }: Call, key: string, value: string): string {
+function change({ keys, name }: Call, key: string, value: string): string {
   if (value.length > redisValueBytesMax) refuse(serverText('string exceeds maximum allowed size (1 MiB in this lab)'));
-  keys.store(key, 'string', value);
+  keys.store(key, 'string', value, name === 'append' || name === 'incrbyfloat' ? name : 'incrby');
   return value;
 }

@@ -29,6 +29,7 @@ export {
   validateLabels,
 } from './object-meta-validation.ts';
 export * from './object-ref.ts';
+export * from './pod-template.ts';
 export * from './quantity.ts';
 export { sameValue } from './same-value.ts';
 export * from './selectors/index.ts';

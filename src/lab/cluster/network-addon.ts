@@ -1,4 +1,4 @@
-import { corefileWarnings, defaultCorefile } from '../../formats/index.ts';
+import { corefileDifferences, defaultCorefile } from '../../formats/index.ts';
 import {
   clusterRoleBindings,
   clusterRoles,
@@ -12,13 +12,13 @@ import {
   serviceAccounts,
   services,
 } from '../../kubernetes/api/index.ts';
-import { type Disposable, DisposableStore, messageOf, serverText } from '../../base/index.ts';
+import { type Difference, type Disposable, DisposableStore, messageOf, serverText } from '../../base/index.ts';
 import { type Client, createEventRecorder, createInformerFactory } from '../../kubernetes/client/index.ts';
 import {
   defaultProxyConfigText,
   type Network,
   parseProxyConfig,
-  proxyConfigWarnings,
+  proxyConfigDifferences,
   type ServiceCatalog,
 } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
@@ -110,10 +110,10 @@ function proxyConfigMap(): BuiltInObject {
 }
 
 /** What a real CoreDNS or kube-proxy would do differently with this ConfigMap. */
-export function networkSettingsWarnings({ metadata, data = {} }: ConfigMap): readonly string[] {
+export function networkSettingsDifferences({ metadata, data = {} }: ConfigMap): readonly Difference[] {
   if (metadata.namespace !== namespace) return [];
-  if (metadata.name === dnsSettings) return corefileWarnings(data['Corefile'] ?? '');
-  return metadata.name === proxySettings ? proxyConfigWarnings(data[proxyKey] ?? '') : [];
+  if (metadata.name === dnsSettings) return corefileDifferences(data['Corefile'] ?? '');
+  return metadata.name === proxySettings ? proxyConfigDifferences(data[proxyKey] ?? '') : [];
 }
 
 export interface NetworkAddonOptions {

@@ -1,5 +1,5 @@
 import { findAddOnProgram } from '../../add-ons/index.ts';
-import { Emitter, type Listen } from '../../base/index.ts';
+import { Emitter, lazyLoad, type Listen } from '../../base/index.ts';
 import type { DockerOverview, DockerReport, FailedBuild } from '../../kubernetes/api/index.ts';
 import { createRuntime, type ImageStore } from '../../nodes/containers/index.ts';
 import { createRegistry } from '../../images/index.ts';
@@ -8,6 +8,7 @@ import { Bridges, predefined } from './bridge-networks.ts';
 import { StepCache } from './build/step-cache.ts';
 import { ContainerList } from './containers/container-list.ts';
 import { reportContainers } from './containers/container-report.ts';
+import { type BindAttributes, openBindAttributes } from './files/bind-attributes.ts';
 import { openBlobs } from './files/blobs.ts';
 import { SaveRetries } from './files/save-retries.ts';
 import { Hub } from './images/hub-registry.ts';
@@ -51,6 +52,8 @@ export interface Engine {
   readonly onEvent: Listen<EngineEvent>;
   /** Change it with `setFailedBuild`. */
   failedBuild?: FailedBuild | undefined;
+  /** Reads its file at the first call. */
+  openBindAttributes(): Promise<BindAttributes>;
   /** What Why? reads of each container, by its id. */
   reports(): ReadonlyMap<string, DockerReport>;
   /** Returns a function that tells what the graph draws. `onChange` is called when that has more to tell. */
@@ -102,6 +105,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
       addOnProgram: (name) => findAddOnProgram(name),
     }),
     onEvent: events.event,
+    openBindAttributes: lazyLoad(() => openBindAttributes(around)),
     reports: () => reportContainers(engine),
     createOverview: (onChange) => createOverview(engine, onChange),
     collectGarbage: () => tables.collectGarbage(usedBlobs),

@@ -2,8 +2,9 @@
 // - Like BuildKit, `COPY` accepts a pattern without matches. It refuses to copy several files to a name that is no
 //   folder, where BuildKit keeps only the last one.
 // - A cache mount begins empty each time. `--secret` needs the built-in docker, and takes 8 KiB in all.
-// - A bind mount syncs symlinks too, but one from the container never replaces your file or folder. On Windows,
-//   creating one needs Developer Mode.
+// - A bind mount follows its path: if you replace a mounted file or folder, the container sees the new one. It can't
+//   use a named pipe, a socket or a device, and fsync does not wait for the computer's disk.
+// - Root in a container can't read a file or enter a folder that you can't.
 // - An `--internal` network publishes no ports, but does not stop the lab's package downloads. Every image is
 //   linux/amd64.
 // - The last 256 KiB of a container's log survive a restart of the lab.

@@ -18,7 +18,7 @@ export interface TerminalFolders {
 /** Mounts the folders of a place, and the terminal's own. Creates its own if they are missing. */
 export function mountFolders(place: ShellPlace, ownFolder: string): TerminalFolders {
   const direct = (mountPath: string, folder: string, additions?: ReadonlyMap<string, string>): [string, MountPoint] => {
-    const volume = new DirectVolume(openDirectFolder(folder, additions), learner.id, mountPath);
+    const volume = new DirectVolume(openDirectFolder(folder, additions), { ownerId: learner.id, mountPath });
     return [mountPath, { node: volume.root, volume, readOnly: false, source: folder }];
   };
   const own = (name: string): string => {
@@ -72,7 +72,7 @@ export function openRootVolume(ownFolder: string): DirectVolume {
   const present = readdirSync(path.join(root, 'etc'));
   for (const [name, text] of Object.entries(firstFilesOfEtc))
     if (!present.includes(name)) writeFileSync(path.join(root, 'etc', name), text);
-  return new DirectVolume(openDirectFolder(root), learner.id, '/');
+  return new DirectVolume(openDirectFolder(root), { ownerId: learner.id, mountPath: '/' });
 }
 
 /** A folder of the computer at one of these paths would hide the terminal's own files. */

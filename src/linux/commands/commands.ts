@@ -58,7 +58,7 @@ import { lazyProgram } from '../lib/lazy-program.ts';
 import { becomeProgram } from '../lib/other-commands.ts';
 import { printResult } from '../lib/output.ts';
 import { defineCommand, flag } from '../lib/command/index.ts';
-import { needingNetAdmin, needingProcps } from '../lib/requirements.ts';
+import { needingNetAdmin } from '../lib/requirements.ts';
 
 const netTool = (name: 'ifconfig' | 'route' | 'arp' | 'netstat' | 'ss') =>
   lazyProgram(async () => (await import('./ifconfig-route-arp-netstat-ss.ts'))[name]);
@@ -115,8 +115,8 @@ const applets: Readonly<Record<string, Program>> = {
   awk,
   printf,
   kill,
-  pgrep: needingProcps(pgrep),
-  pkill: needingProcps(pkill),
+  pgrep,
+  pkill,
   killall,
   tar: lazyProgram(async () => (await import('./tar/tar.ts')).tar),
   gzip,
@@ -162,14 +162,14 @@ const applets: Readonly<Record<string, Program>> = {
   groupadd: addGroup,
   uname,
   sysctl,
-  ps: needingProcps(lazyProgram(async () => (await import('./ps.ts')).ps)),
+  ps: lazyProgram(async () => (await import('./ps.ts')).ps),
   pidof,
-  free: needingProcps(free),
-  top: needingProcps(lazyProgram(async () => (await import('./top.ts')).top)),
-  watch: needingProcps(lazyProgram(async () => (await import('./watch.ts')).watch)),
+  free,
+  top: lazyProgram(async () => (await import('./top.ts')).top),
+  watch: lazyProgram(async () => (await import('./watch.ts')).watch),
   vi,
   chroot,
-  uptime: needingProcps(uptime),
+  uptime,
   which,
   nproc,
   pwd,

@@ -6,7 +6,7 @@ import { giveWay } from '../lib/cpu-and-memory.ts';
 import { chunksOf } from '../lib/input.ts';
 import { partLength } from '../lib/long-bytes.ts';
 import { writeTo } from '../lib/output.ts';
-import { defineCommand, unsupported, UsageError } from '../lib/command/index.ts';
+import { checkAppletFlag, defineCommand, unsupported, UsageError } from '../lib/command/index.ts';
 import { isSameFile } from '../lib/same-file.ts';
 import { parseCount } from '../lib/units.ts';
 import { helpTable } from '../lib/command/help.ts';
@@ -60,7 +60,7 @@ export const dd = defineCommand({
     ...Object.entries(ddWords).map(([name, words]) => [`${name}=WORD,...`, `Any of: ${words.join(' ')}`] as const),
   ]),
   async run(process, _flags, operands) {
-    const job = readOperands(operands);
+    const job = readOperands(process, operands);
     const copied = { readBytes: 0, writtenBytes: 0 };
     let opening = job.input;
     let status = 0;
@@ -90,7 +90,7 @@ export const dd = defineCommand({
   },
 });
 
-function readOperands(args: readonly string[]): Job {
+function readOperands(process: Process, args: readonly string[]): Job {
   const unknown = args.find((arg) => !operandNames.has(/^(\w+)=/.exec(arg)?.[1] ?? ''));
   if (unknown !== undefined) throw new UsageError(`unrecognized operand '${unknown}'`);
   const given = args.map((arg) => ({ name: arg.slice(0, arg.indexOf('=')), value: arg.slice(arg.indexOf('=') + 1) }));
@@ -101,6 +101,7 @@ function readOperands(args: readonly string[]): Job {
   const words = lists.flatMap(({ name, value }) =>
     value.split(',').map((word) => {
       if (!ddWords[name as keyof typeof ddWords].some((known) => known === word)) throw unsupported(`${name}=${word}`);
+      checkAppletFlag(process, `${name}=${word}`, `invalid argument '${word}' to '${name}'`);
       return `${name}=${word}`;
     }),
   );

@@ -1,11 +1,11 @@
-import { serverText } from '../../base/index.ts';
+import { programDifferences, serverText } from '../../base/index.ts';
 import { parseIpv4 } from '../../formats/index.ts';
 import { type DnsRecord, type DnsType, dnsTypes, rcodes } from '../kernel/net/dns-message.ts';
 import type { DnsReply, QueryOptions } from '../kernel/net/pod-network.ts';
 import { NetworkError } from '../kernel/net/errors.ts';
 import { formatCalendar } from '../lib/strftime.ts';
 import type { Process, Program } from '../kernel/process/process.ts';
-import { warnOfDifference } from '../kernel/process/difference-warning.ts';
+import { failAsOriginal } from '../kernel/process/difference-warning.ts';
 import { hasBusybox } from '../lib/error-messages.ts';
 import { fileErrorOf } from '../lib/server-start.ts';
 import { parseCount } from '../lib/units.ts';
@@ -124,7 +124,7 @@ export const host = defineCommand({
   },
 });
 
-/** nslookup of busybox, or else of BIND. Unlike busybox's, it does not report each search domain that has failed. */
+/** nslookup of busybox, or else of BIND. Unlike busybox's, it reports a name that no domain has only once. */
 export const nslookup = defineNslookup((process) => hasBusybox(process) && !hasBind(process));
 
 /** nslookup of busybox up to 1.28, which searches as other programs do. */
@@ -179,20 +179,32 @@ function defineNslookup(needsFullName: (process: Process) => boolean): Program {
       });
       if (reply.rcode !== 'NOERROR') lines.push(`** server can't find ${question.name}: ${reply.rcode}`);
       else if (lines.length === 0) lines.push(`*** Can't find ${question.name}: No answer`);
-      await process.print(
-        `Server:\t\t${reply.server}\nAddress:\t${reply.server}${isSmall ? ':' : '#'}${settings.port}\n\n${lines.join('\n')}\n\n`,
-      );
-      if (reply.rcode !== 'NOERROR') return 1;
-      // busybox searches no name with a dot. For another name it asks all domains, and fails if one of them lacks it.
+      const heading = `Server:\t\t${reply.server}\nAddress:\t${reply.server}${isSmall ? ':' : '#'}${settings.port}\n\n`;
+      const answer = `${lines.join('\n')}\n\n`;
       const fullName = reply.name.replace(/\.$/, '');
-      if (needsFullName(process) && fullName.length > question.name.length && !process.system.spec.isDocker)
-        warnOfDifference(
-          process,
-          serverText('report NXDOMAIN and end with 1. Since busybox 1.29, nslookup needs the full name: {0}', fullName),
-        );
-      return 0;
+      const needsSearch = reply.rcode === 'NOERROR' && fullName.length > question.name.length;
+      const misses =
+        needsSearch && needsFullName(process) ? await busyboxMisses(process, { ...question, ...settings }) : '';
+      if (misses === '') {
+        await process.print(heading + answer);
+        return reply.rcode === 'NOERROR' ? 0 : 1;
+      }
+      const output = heading + (question.name.includes('.') ? '' : answer) + misses;
+      await failAsOriginal(process, programDifferences.shortLookup(output, fullName), 1);
+      return 1;
     },
   });
+}
+
+/** busybox searches no name with a dot. For another name it asks all domains, and reports each one that lacks it. */
+async function busyboxMisses(process: Process, question: Question): Promise<string> {
+  const searched = process.system.network.searchNames(question.name).filter((name) => name !== question.name);
+  let misses = '';
+  for (const name of question.name.includes('.') ? [question.name] : searched) {
+    const reply = await ask(process, { ...question, name, searches: false }, true);
+    if (reply?.rcode === 'NXDOMAIN') misses += `** server can't find ${name}: NXDOMAIN\n\n`;
+  }
+  return misses;
 }
 
 export const getent = defineCommand({

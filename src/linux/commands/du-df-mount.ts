@@ -1,6 +1,7 @@
 import { joinPath } from '../kernel/files/path.ts';
 import { mountLines } from '../kernel/files/proc.ts';
-import { forEachOperand, sizeOf } from '../lib/file-operands.ts';
+import { hasBusybox } from '../lib/error-messages.ts';
+import { forEachOperand, reportFailure, sizeOf } from '../lib/file-operands.ts';
 import { printResult, printText } from '../lib/output.ts';
 import { defineCommand, flag } from '../lib/command/index.ts';
 import { humanSize, parseCount } from '../lib/units.ts';
@@ -24,13 +25,24 @@ export const du = defineCommand({
   },
   async run(process, { summarizes, showsFiles, showsTotal, levels, unit }, operands) {
     const depthMax = summarizes ? 0 : levels !== undefined ? parseCount(levels, 0) : Infinity;
+    let walkStatus = 0;
+    const namesIn = async (path: string, label: string): Promise<readonly string[]> => {
+      try {
+        process.system.files.checkAccess(path, 1);
+        return process.system.files.list(path);
+      } catch (error) {
+        const action = hasBusybox(process) ? "can't open" : 'cannot read directory';
+        walkStatus = await reportFailure(process, `${action} '${label}'`, error);
+        return [];
+      }
+    };
     const walk = async (path: string, label: string, depth: number): Promise<number> => {
       const pause = giveWay(process);
       if (pause !== undefined) await pause;
       const { node } = process.system.files.get(path, false);
       let size = Math.ceil(sizeOf(node) / 4096) * 4096;
       if (node.kind === 'folder')
-        for (const name of process.system.files.list(path))
+        for (const name of await namesIn(path, label))
           size += await walk(joinPath(path, name), joinPath(label, name), depth + 1);
       if (depth === 0 || (depth <= depthMax && (node.kind === 'folder' || showsFiles)))
         await printText(process, `${sizeText(size, unit)}\t${label}\n`);
@@ -41,7 +53,7 @@ export const du = defineCommand({
       total += await walk(process.path(path), path, 0);
     });
     if (showsTotal) await printText(process, `${sizeText(total, unit)}\ttotal\n`);
-    return status;
+    return status || walkStatus;
   },
 });
 

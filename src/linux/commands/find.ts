@@ -7,7 +7,7 @@ import { hasBusybox } from '../lib/error-messages.ts';
 import { isAboveLearnerFolders, isProtected, protectionError } from '../lib/learner-folders.ts';
 import { runCommand } from '../lib/other-commands.ts';
 import { printText } from '../lib/output.ts';
-import { defineCommand, UsageError } from '../lib/command/index.ts';
+import { checkAppletFlag, defineCommand, UsageError } from '../lib/command/index.ts';
 import { compileExpression } from '../lib/regex/expression.ts';
 import { PatternError } from '../lib/regex/posix.ts';
 import { doWork, takeStep } from '../lib/cpu-and-memory.ts';
@@ -176,6 +176,7 @@ class Search {
     const name = words.shift();
     if (name === undefined) throw new UsageError('invalid expression: an operator lacks its operand');
     if (!primaries.has(name) && !['!', '-not', '('].includes(name)) throw new UsageError(`unrecognized: ${name}`);
+    if (primaries.has(name)) checkAppletFlag(process, name, `unrecognized: ${name}`);
     const form = primaries.get(name)?.form;
     this.selects ||= !this.destroys && (name === '-empty' || (form !== undefined && name !== '-maxdepth'));
     this.hasAction ||= /^-(?:print0?|delete|exec)$/.test(name);

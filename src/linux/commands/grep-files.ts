@@ -45,7 +45,7 @@ export async function* filesBelow(
       if (!hidesErrors) await process.complain(`grep: ${path}: warning: recursive directory loop`);
       return;
     }
-    const children = [...files.children(realPath)];
+    const children = [...files.children(process.path(path))];
     ancestors.add(realPath);
     for (const [name, child] of children) {
       await giveWay(process);

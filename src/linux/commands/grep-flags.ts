@@ -11,8 +11,9 @@ export type Matcher = 'extended' | 'fixed' | 'basic' | 'perl';
 /** True if a file or folder is left out. */
 export type Exclusion = (path: string, isFolder: boolean) => Work<boolean>;
 
-/** Replaces `-3` by `-C3`. */
-export function shortContext(args: readonly string[]): readonly string[] {
+/** Replaces `-3` by `-C3`, except in BusyBox. */
+export function shortContext(args: readonly string[], process: Process): readonly string[] {
+  if (hasBusybox(process)) return args;
   const end = args.includes('--') ? args.indexOf('--') : args.length;
   const isContext = (arg: string, index: number) =>
     index < end && /^-\d+$/.test(arg) && !/^-\w*[efmABC]$/.test(args[index - 1] ?? '');
@@ -23,14 +24,13 @@ export function shortContext(args: readonly string[]): readonly string[] {
 export const matcherFlags: Flag<readonly FlagUse<Matcher>[]> = flag.inOrder({
   basic: flag.boolean('-G', 'Use basic regular expressions (default of grep)'),
   extended: flag.boolean('-E --extended-regexp', 'Use extended ones, with + ? | ( ), as egrep does'),
-  perl: flag.boolean('-P --perl-regexp', 'Use those of Perl (not in BusyBox)'),
+  perl: flag.boolean('-P --perl-regexp', 'Use those of Perl'),
   fixed: flag.boolean('-F --fixed-strings', 'Search for plain text, as fgrep does'),
 });
 
 /** The syntax of the patterns. Throws UsageError. */
 export function matcherOf(process: Process, matchers: readonly FlagUse<Matcher>[]): Matcher {
   const given = new Set(matchers.map(({ name }) => name));
-  if (hasBusybox(process) && given.has('perl')) throw new UsageError('unrecognized option: P');
   if (!hasBusybox(process) && given.size > 1) throw new UsageError('conflicting matchers specified');
   if (given.has('fixed') || programName(process) === 'fgrep') return 'fixed';
   return matchers.at(-1)?.name ?? (programName(process) === 'egrep' ? 'extended' : 'basic');

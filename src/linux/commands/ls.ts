@@ -132,9 +132,16 @@ export const ls = defineCommand({
       await printEntries(process, entries, layout, true);
       if (isRecursive)
         for (const { name, node } of entries)
-          if (node.kind === 'folder' && name !== '.' && name !== '..') await show(joinPath(path, name));
+          if (node.kind === 'folder' && name !== '.' && name !== '..') await showOrReport(joinPath(path, name), 1);
     };
-    for (const path of folders) await show(path);
+    const showOrReport = (path: string, gnuStatus: number): Promise<void> =>
+      show(path).catch(async (error: unknown) => {
+        if (!(error instanceof FileError)) throw error;
+        const action = hasBusybox(process) ? "can't open" : 'cannot open directory';
+        status = Math.max(status, hasBusybox(process) ? 1 : gnuStatus);
+        await process.complain(`ls: ${action} '${path}': ${error.message}`);
+      });
+    for (const path of folders) await showOrReport(path, 2);
     return status;
   },
 });

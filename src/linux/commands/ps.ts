@@ -5,7 +5,7 @@ import type { Process } from '../kernel/process/process.ts';
 import { accountNames } from '../lib/account-names.ts';
 import { hasBusybox, warnOfFlag, programName } from '../lib/error-messages.ts';
 import { printResult } from '../lib/output.ts';
-import { defineCommand, flag, unsupported } from '../lib/command/index.ts';
+import { defineCommand, flag, unsupported, UsageError } from '../lib/command/index.ts';
 
 /** A negative width aligns to the left. */
 type Column = readonly [title: string, width: number, cell: (row: ListedProcess) => string | number];
@@ -32,6 +32,8 @@ const aliases = {
 /** Columns of the original that stay empty, with a warning. */
 const unknownColumns = /^(?:etimes?|l?start|bsdstart|pgid|pgrp|sid|sess|tid|n?lwp|thcount|psr|size|cls|rtprio|label)$/;
 
+const busyboxColumns = 'user,group,comm,args,pid,ppid,pgid,etime,nice,rgroup,ruser,time,tty,vsz,sid,stat,rss';
+
 /** The columns of procps' ps without -o. */
 const procpsFormat = flag.group(
   {
@@ -55,7 +57,7 @@ const procpsFormat = flag.group(
 export const ps = defineCommand({
   summary: 'List the processes',
   usage: '[PID]...',
-  rewrite: withoutBsdStyle,
+  rewrite: (args, process) => (hasBusybox(process) ? args : withoutBsdStyle(args)),
   details: `Letters also work without a dash, as in "ps aux".
 In an image with busybox, only -o changes the columns, and there is no tree.`,
   flags: {
@@ -77,7 +79,8 @@ In an image with busybox, only -o changes the columns, and there is no tree.`,
     screen: flag.notSimulated('--cols --columns --width N, --rows --lines N, --headers'),
   },
   async run(process, { formats, procpsFormat, pids, users, names, sortKeys, wantsTree, omitsHeader }, operands) {
-    const rows = selectProcesses(process, listOf([...pids, ...operands]), listOf(users), listOf(names));
+    // BusyBox ignores operands, so `ps aux` works there.
+    const rows = selectProcesses(process, listOf([...pids, ...(hasBusybox(process) ? [] : operands)]), listOf(users), listOf(names));
     const isTree = wantsTree && !hasBusybox(process);
     const columnNamed = createColumns(process, isTree);
     const defaultFormat = hasBusybox(process) ? 'pid,user,time,args' : procpsFormat;
@@ -189,6 +192,8 @@ function createColumns(process: Process, isTree: boolean): (field: string) => Co
   };
   return (field) => {
     const [name = '', title] = field.split('=');
+    if (isBusybox && !busyboxColumns.split(',').includes(name))
+      throw new UsageError(`bad -o argument '${name}', supported arguments: ${busyboxColumns}`);
     const column = ownValue(columns, ownValue(aliases, name) ?? name);
     if (unknownColumns.test(name)) {
       warnOfFlag(process, `the column ${name}`);

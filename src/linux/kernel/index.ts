@@ -21,8 +21,11 @@ export {
   type FileNode,
   type FileSystemNode,
   type FolderNode,
+  isSameNode,
   nodeBelow,
+  type OpenMode,
   setOwner,
+  specialFileError,
   unlessFileError,
 } from './files/inodes.ts';
 export { imageVolumesFile, mountsByPath, pathPrefixes } from './files/mount-paths.ts';
@@ -74,4 +77,4 @@ export { Terminal } from './process/terminal.ts';
 export { refusedProgram, untrustedLabText, withTrustHold } from './process/trust.ts';
 export type { TypedPathVerdict } from './process/typed-path.ts';
 export type { ContainerStats, MachineStats, SteadyUse } from './process/usage.ts';
-export { containerUser, maySignal, namedUser, rootUser, type RunAs } from './process/user.ts';
+export { containerUser, mayReadFile, maySearch, maySignal, namedUser, rootUser, type RunAs } from './process/user.ts';

@@ -12,10 +12,11 @@ const openByProcess = new WeakMap<Process, Set<Connection>>();
 /** A connection of a database or of its client. Writes never wait, and it closes when its process ends. */
 export class Connection {
   isClosed = false;
+  /** What was written, but waits for room at the other end. */
+  unreadBytes = 0;
   private readonly process: Process;
   private readonly duplex: ByteDuplex;
   private readonly side: 'server' | 'client';
-  private unreadBytes = 0;
   private hasFailed = false;
   private written = Promise.resolve();
 

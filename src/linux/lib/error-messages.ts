@@ -2,16 +2,19 @@ import { serverText } from '../../base/index.ts';
 import type { NetworkError } from '../kernel/net/errors.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import type { Process } from '../kernel/process/process.ts';
+import { packagesReplacing } from './applet-packages.ts';
 
 /** The name that was used to call a program. */
 export function programName(process: Pick<Process, 'args'>): string {
   return (process.args[0] ?? '').split('/').pop() ?? '';
 }
 
-/** True if the container has busybox's commands, whose error messages are different. */
+/** True if the process' command is busybox's, whose flags and error messages are different. A package may replace it. */
 export function hasBusybox(process: Process): boolean {
-  const folder = process.system.spec.imageRoot.entries.get('bin');
-  return folder?.kind === 'folder' && folder.entries.get('busybox') !== undefined;
+  const { system } = process;
+  const folder = system.spec.imageRoot.entries.get('bin');
+  if (folder?.kind !== 'folder' || folder.entries.get('busybox') === undefined) return false;
+  return !packagesReplacing(programName(process)).some((name) => system.host.originalImage?.hasPackage(system, name));
 }
 
 /** The word with which busybox or coreutils begin a refusal. */

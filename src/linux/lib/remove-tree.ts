@@ -34,7 +34,9 @@ async function remove(process: Process, path: string, absolute: string, hooks: R
     if (names.length > 0 && ask !== undefined && !(await ask(`descend into directory '${path}'`))) return false;
     let isEmptied = true;
     for (const name of names)
-      isEmptied = (await remove(process, joinPath(path, name), joinPath(real, name), hooks)) && isEmptied;
+      isEmptied =
+        (await remove(process, joinPath(path, name), joinPath(files.isHidden(real) ? absolute : real, name), hooks)) &&
+        isEmptied;
     if (!isEmptied) return false;
     if (ask !== undefined && !(await ask(`remove ${isFolder ? 'directory ' : ''}'${path}'`))) return true;
     files.remove(absolute);

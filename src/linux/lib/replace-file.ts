@@ -116,7 +116,8 @@ function stage(process: Process, absolute: string, options: ReplaceOptions): Rep
   const mode =
     options.mode ?? (oldFile?.kind === 'file' ? oldFile.mode : (options.createMode ?? 0o666) & ~process.umask);
   const target = { path, old, mode, keepsFile, modifiedAtMs: options.modifiedAtMs };
-  if ((old ?? files.get(folderName(path))).volume.move === undefined) return stageInMemory(process, target);
+  const isOnDisk = (old ?? files.get(folderName(path))).volume.move !== undefined;
+  if (!isOnDisk || files.mounts.has(path)) return stageInMemory(process, target);
   try {
     return stageOnDisk(process, target);
   } catch (error) {
@@ -137,6 +138,8 @@ function stageOnDisk(process: Process, target: Target): Replacement {
       if (target.keepsFile && old?.kind === 'file' && old.isReplaceableBy?.(file.node) === false)
         return overwrite(process, target, file.node);
       setAttributes(process, { ...target, path: temporary });
+      if (old?.kind === 'file' && old.isOwnedByAll !== true)
+        unlessFileError(() => files.changeOwner(temporary, old.uid ?? 0, old.gid ?? 0));
       try {
         files.rename(temporary, target.path);
         isRenamed = true;

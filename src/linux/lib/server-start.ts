@@ -86,7 +86,9 @@ export async function dropRoot(
     const error = fileErrorOf(() => {
       const node = files.find(path, false)?.node;
       if (node !== undefined && node.uid !== user.uid) files.changeOwner(path, user.uid, undefined, false);
-      if (node?.kind === 'folder') for (const child of files.list(path)) todo.push(`${shown}/${child}`);
+      // Without DAC_OVERRIDE, root can't look into a private folder that the server's user has got.
+      if (node?.kind !== 'folder' || fileErrorOf(() => files.checkAccess(path, 5))) return;
+      for (const child of files.list(path)) todo.push(`${shown}/${child}`);
     });
     if (error && !ignoresChownErrors) throw new StartFailure(changeErrorText(process, 'chown', shown, error));
     await giveWay(process);

@@ -4,6 +4,8 @@ import { trimSpace } from '../lib/white-space.ts';
 export interface ArithmeticScope {
   get(name: string): string | undefined;
   set(name: string, value: string): void;
+  /** True for dash: no `++`, `--`, `**`, comma or `BASE#NUMBER`, and a variable must hold a number. */
+  readonly isPosix?: boolean;
 }
 
 /** An expression is wrong. The message is the shell's error text. */
@@ -26,6 +28,10 @@ const binaryLevels: readonly (readonly string[])[] = [
   ['**'],
 ];
 
+const extendedToken =
+  /0[xX][0-9a-fA-F]+|\d+#[0-9a-zA-Z]+|\d+|[A-Za-z_]\w*(?:\[[^[\]]*\])?|<<=|>>=|\*\*|\+\+|--|&&|\|\||[=!<>+\-*/%&|^]=|<<|>>|[-+*/%<>=!~&|^?:(),]|[^ \t-\r]/g;
+const posixToken = /0[xX][0-9a-fA-F]+|\d+|[A-Za-z_]\w*|<<=|>>=|&&|\|\||[=!<>+\-*/%&|^]=|<<|>>|[^ \t-\r]/g;
+
 /** Evaluates an expression with 64-bit numbers, like $((…)). Throws ArithmeticError. */
 export function evaluateArithmetic(text: string, scope: ArithmeticScope): bigint {
   return evaluate(text, scope, 0, { tokens: 0 });
@@ -35,13 +41,10 @@ export function evaluateArithmetic(text: string, scope: ArithmeticScope): bigint
 function evaluate(text: string, scope: ArithmeticScope, depth: number, used: { tokens: number }): bigint {
   if (depth > recursionMax) throw new ArithmeticError('expression recursion level exceeded');
   if (text.length > tokensMax * 10) throw new ArithmeticError('expression too long');
-  const tokens =
-    text.match(
-      /0[xX][0-9a-fA-F]+|\d+#[0-9a-zA-Z]+|\d+|[A-Za-z_]\w*(?:\[[^[\]]*\])?|<<=|>>=|\*\*|\+\+|--|&&|\|\||[=!<>+\-*/%&|^]=|<<|>>|[-+*/%<>=!~&|^?:(),]|[^ \t-\r]/g,
-    ) ?? [];
+  const tokens = text.match(scope.isPosix ? posixToken : extendedToken) ?? [];
   used.tokens += tokens.length;
   if (used.tokens > tokensMax) throw new ArithmeticError('expression too long');
-  const evaluator = new Evaluator(tokens, scope, depth, used);
+  const evaluator = new Evaluator(text, tokens, scope, depth, used);
   if (tokens.length === 0) return 0n;
   const value = evaluator.comma();
   evaluator.expectEnd();
@@ -49,6 +52,7 @@ function evaluate(text: string, scope: ArithmeticScope, depth: number, used: { t
 }
 
 class Evaluator {
+  private readonly text: string;
   private readonly tokens: readonly string[];
   private readonly scope: ArithmeticScope;
   private readonly depth: number;
@@ -57,7 +61,8 @@ class Evaluator {
   /** Above 0 in a branch that is not used: there, nothing is assigned and no division fails. */
   private skipping = 0;
 
-  constructor(tokens: readonly string[], scope: ArithmeticScope, depth: number, used: { tokens: number }) {
+  constructor(text: string, tokens: readonly string[], scope: ArithmeticScope, depth: number, used: { tokens: number }) {
+    this.text = text;
     this.tokens = tokens;
     this.scope = scope;
     this.depth = depth;
@@ -65,12 +70,12 @@ class Evaluator {
   }
 
   expectEnd(): void {
-    if (this.position < this.tokens.length) throw new ArithmeticError('arithmetic syntax error');
+    if (this.position < this.tokens.length) throw this.syntaxError('EOF');
   }
 
   comma(): bigint {
     let value = this.assignment();
-    while (this.takeIf(',')) value = this.assignment();
+    while (!this.scope.isPosix && this.takeIf(',')) value = this.assignment();
     return value;
   }
 
@@ -113,7 +118,7 @@ class Evaluator {
 
   private unary(): bigint {
     const token = this.tokens[this.position];
-    if (token === undefined) throw new ArithmeticError('arithmetic syntax error');
+    if (token === undefined) throw this.syntaxError('primary');
     this.position++;
     switch (token) {
       case '!':
@@ -151,6 +156,7 @@ class Evaluator {
       }
       return value;
     }
+    if (!/^\d/.test(token)) throw this.syntaxError('primary');
     return parseNumber(token);
   }
 
@@ -210,6 +216,8 @@ class Evaluator {
   private variable(name: string): bigint {
     const text = trimSpace(this.scope.get(name) ?? '');
     if (text === '') return 0n;
+    if (this.scope.isPosix && !/^[-+]?(?:0[xX][0-9a-fA-F]+|0[0-7]*|[1-9]\d*)$/.test(text))
+      throw new ArithmeticError(`Illegal number: ${text}`);
     return /^-?\d+$/.test(text) && !/^-?0\d/.test(text)
       ? wrap(BigInt(text))
       : evaluate(text, this.scope, this.depth + 1, this.used);
@@ -227,7 +235,13 @@ class Evaluator {
   }
 
   private expect(token: string): void {
-    if (!this.takeIf(token)) throw new ArithmeticError('arithmetic syntax error');
+    if (!this.takeIf(token)) throw this.syntaxError(`'${token}'`);
+  }
+
+  private syntaxError(expected: string): ArithmeticError {
+    return new ArithmeticError(
+      this.scope.isPosix ? `arithmetic expression: expecting ${expected}: "${this.text}"` : 'arithmetic syntax error',
+    );
   }
 }
 

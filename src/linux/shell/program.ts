@@ -34,7 +34,7 @@ export function shellProgram(flavor: ShellFlavor): Program {
       if (process.isInit) shell.setTrap('INT', undefined);
       importFunctions(shell);
       let index = 1;
-      while (noEffectWords.includes(args[index] ?? '')) index++;
+      while (noEffectWords.includes(args[index] ?? '') && !shell.lacks('long options')) index++;
       if (args[index] === '--version' && flavor === 'bash') {
         await process.print('GNU bash, as the lab has it: its own interpreter\n');
         return 0;

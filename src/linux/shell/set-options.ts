@@ -54,7 +54,8 @@ export function applySetFlags(
       const name = letter === 'o' ? (args[++index] ?? '') : undefined;
       const key =
         name === undefined ? [...setOptionKeys.values()].find((known) => known === letter) : setOptionKeys.get(name);
-      if (key !== undefined && !shell.lacks(key)) changes.set(key, sign === '-');
+      const isLacking = shell.lacks(name === undefined ? `set -${letter}` : `set -o ${name}`);
+      if (key !== undefined && !isLacking) changes.set(key, sign === '-');
       else if (ownLetters.includes(letter)) own += letter;
       else if (unappliedNames.test(name ?? '') || (shell.flavor === 'bash' && unappliedBashNames.test(name ?? '')))
         warnOfFlag(shell.process, `${sign}o ${name}`);

@@ -310,6 +310,7 @@ export class ShellState {
       return evaluateArithmetic(expression, {
         get: (name) => this.parameter(name),
         set: (name, value) => this.set(name, value),
+        isPosix: this.lacks('extended arithmetic'),
       });
     } catch (error) {
       if (error instanceof ArithmeticError) throw new ExpansionError(error.message, this.flavor === 'bash' ? 1 : 2);

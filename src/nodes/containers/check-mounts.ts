@@ -9,6 +9,7 @@ import {
   mountsByPath,
   pathPrefixes,
   resolvePath,
+  rootUser,
   Volume,
 } from '../../linux/kernel/index.ts';
 
@@ -31,7 +32,7 @@ export function checkMounts(container: Container): void {
     try {
       const covered = coveredKind(container, mounts, realPath);
       if (covered === undefined) continue;
-      const isFolder = mount.subPath === undefined || system.files.find(path)?.node.kind !== 'file';
+      const isFolder = mount.subPath === undefined || system.files.asUser(rootUser).find(path)?.node.kind !== 'file';
       if (isFolder !== (covered === 'folder')) throw new FileError('ENOTDIR');
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
@@ -54,7 +55,7 @@ function coveredKind(
   const outer = mounts.get(pathPrefixes(path).findLast((prefix) => prefix !== path && mounts.has(prefix)) ?? '');
   if (outer === undefined) return new FileSystem(new Volume(system.spec.imageRoot)).find(path)?.node.kind;
   if (outer.files === undefined || outer.subPath !== undefined) {
-    const parent = system.files.find(`${folderName(path)}/`)?.node;
+    const parent = system.files.asUser(rootUser).find(`${folderName(path)}/`)?.node;
     return parent?.kind === 'folder' ? parent.entries.get(baseName(path))?.kind : undefined;
   }
   // In a ConfigMap's or Secret's volume, the kubelet makes a folder for each mount point, but it does not know the

@@ -19,6 +19,9 @@ import {
   untrustedLabText,
 } from '../../linux/kernel/index.ts';
 
+/** runc needs about this much to start a container. */
+const memoryBytesMin = 4 * 1024 * 1024;
+
 /** Starts the main process of a container. Throws RuntimeError CannotRun, and the container has then exited. */
 export function startMain(container: Container): void {
   const args = commandLine(container.image, container.config);
@@ -28,6 +31,9 @@ export function startMain(container: Container): void {
     container.failToStart(text);
     return new RuntimeError('CannotRun', text);
   };
+  const { memoryLimitBytes = 0 } = container.config;
+  if (memoryLimitBytes > 0 && memoryLimitBytes < memoryBytesMin)
+    throw fail('container init was OOM-killed (memory limit too low?)');
   let found: FindResult;
   try {
     checkMounts(container);
@@ -71,7 +77,7 @@ export function execCommand(
   const system = io.user === undefined ? own : own.asUser(namedUser(own.files.rootVolume.root, io.user));
   const environment = new Map([...containerEnvironment(container, io.tty, system), ...(io.environment ?? [])]);
   const workingFolder = io.workingFolder ?? workingFolderOf(container);
-  const found = failingLate(command, container.system.findExecutable(command, environment.get('PATH'), workingFolder));
+  const found = failingLate(command, system.findExecutable(command, environment.get('PATH'), workingFolder));
   if ('error' in found) {
     throw new RuntimeError(
       'CommandNotFound',

@@ -59,13 +59,14 @@ export function createTls(holdFor?: (work: Promise<unknown>) => void): Tls {
 }
 
 function contextOf(side: TlsSide): SecureContext {
-  const { identity, authoritiesPem } = side;
+  const { identity, authoritiesPem, onlyVersion } = side;
   // The list of authorities is never left out: Node.js would take those of the internet.
   const context =
     contexts.get(side) ??
     createSecureContext({
       ca: authoritiesPem === undefined ? [] : [authoritiesPem],
       ...(identity === undefined ? {} : { cert: identity.certificatePem, key: identity.keyPem }),
+      ...(onlyVersion === undefined ? {} : { minVersion: onlyVersion, maxVersion: onlyVersion }),
     });
   contexts.set(side, context);
   return context;

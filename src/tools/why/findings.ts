@@ -1,6 +1,6 @@
 import { type Message, message, withoutControls } from '../../base/index.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
-import { isProblem, type Proof, type Reason, type RequestHop } from '../../why/index.ts';
+import { type DifferenceNote, isProblem, type Proof, type Reason, type RequestHop } from '../../why/index.ts';
 import type { FollowedRequest } from './follow-url.ts';
 import { hiddenCauseMessage } from './hidden-paths.ts';
 import { type Gap, objectsMax } from './snapshot.ts';
@@ -29,6 +29,8 @@ export interface Findings {
   readonly noCause?: readonly Message[];
   /** The lines about the files that a failed command has read, in the user's language. */
   readonly fileMistakes?: readonly string[];
+  /** Where a real cluster may act otherwise, in the user's language. */
+  readonly differences?: readonly DifferenceNote[];
   /** Says that it is too early to call a program healthy. */
   readonly collecting?: Message | undefined;
   /** The user's other namespaces that have problems. */
@@ -56,6 +58,10 @@ export function formatFindings(findings: Findings, say: Say): string {
     reasons.some(({ fixes }) => fixes.some(({ kind }) => kind === 'realCluster')) ? realClusterLines(say) : [],
     [...waiting, ...(unexplained.length > unexplainedMax ? ['…'] : [])],
     ...outsideNotes.map((note) => reasonLines(note, nameOf, say)),
+    ...(findings.differences ?? []).map(({ object, text }) => [
+      `${say(message('Note'))}: ${nameOf(object)}`,
+      `  ${text}`,
+    ]),
     findings.fileMistakes ?? [],
     skippedNamespaces.map((namespace) => `${namespace}: ${say(hiddenCauseMessage)}`),
     [

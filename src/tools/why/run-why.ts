@@ -1,5 +1,7 @@
 import {
   createTranslate,
+  createServerTranslator,
+  type Strings,
   inEnglish,
   languageOf,
   loadStrings,
@@ -26,6 +28,8 @@ import {
   recordKinds,
   stateOf,
   stillCollecting,
+  type DifferenceNote,
+  differenceNotes,
   withoutFactsIn,
 } from '../../why/index.ts';
 import { findOutage, findReasons, lookOnce } from '../../why/keeper/index.ts';
@@ -124,7 +128,8 @@ export async function explain(
   if (help) return await machine.output.write(usage).then(() => 0);
   const language = chosenLanguage || languageOf(machine.environment, systemLocale);
   if (language !== 'en' && language !== 'ko') throw new CommandError(`--language takes en or ko, not "${language}"`);
-  const t = createTranslate(await loadStrings(language));
+  const strings = await loadStrings(language);
+  const t = createTranslate(strings);
   const ask = async (): Promise<number> => {
     if (isExam(hiddenNamespacesIn(machine.environment)))
       throw new MessageError(message('drydock why is off during an exam.'));
@@ -146,9 +151,11 @@ export async function explain(
         if (question.url === undefined && isHiddenNamespace(hidden, snapshot.namespace))
           throw new MessageError(hiddenCauseMessage);
         const findings = withoutHiddenCauses(await look(question), hidden);
+        const differences =
+          question.url === undefined ? await findDifferenceNotes(snapshot, findings, hidden, strings) : [];
         return await printFindings(
           machine,
-          await withSurroundings(kubectl, snapshot, findings, { question, hidden, t }),
+          await withSurroundings(kubectl, snapshot, { ...findings, differences }, { question, hidden, t }),
           t,
         );
       }
@@ -165,6 +172,23 @@ export async function explain(
   return await ask().catch((error: unknown) => {
     throw error instanceof MessageError ? new CommandError(sayError(error, t)) : error;
   });
+}
+
+async function findDifferenceNotes(
+  snapshot: Snapshot,
+  findings: Findings,
+  hidden: HiddenNamespaces,
+  strings: Strings,
+): Promise<readonly DifferenceNote[]> {
+  if (findings.isApiDown) return [];
+  const isChosen = (ref: ObjectRef): boolean => isInScope(ref, findings) && !isHiddenNamespace(hidden, ref.namespace);
+  const translate = createServerTranslator(strings);
+  const notes = await lookOnce(snapshot, (view) => differenceNotes(view, isChosen));
+  return notes.map(({ object, text }) => ({ object, text: translate(text, 'server') }));
+}
+
+function isInScope(ref: ObjectRef, { subject, namespace = ref.namespace }: Findings): boolean {
+  return subject === undefined ? namespace === ref.namespace : refKey(ref) === refKey(subject);
 }
 
 /** Adds what lies outside the objects that were looked at: failed commands, their files, and other namespaces. */
@@ -312,15 +336,9 @@ async function findInScope(
   };
 }
 
-function findCollecting(
-  snapshot: Snapshot,
-  { subject, namespace }: Findings,
-  skipsDocker: boolean,
-): Promise<Findings['collecting']> {
-  const isChosen = (ref: ObjectRef): boolean => {
-    if (subject !== undefined) return refKey(ref) === refKey(subject);
-    return ref.namespace === undefined ? !skipsDocker : (namespace ?? ref.namespace) === ref.namespace;
-  };
+function findCollecting(snapshot: Snapshot, findings: Findings, skipsDocker: boolean): Promise<Findings['collecting']> {
+  const isChosen = (ref: ObjectRef): boolean =>
+    findings.subject === undefined && ref.namespace === undefined ? !skipsDocker : isInScope(ref, findings);
   return lookOnce(snapshot, (view) => stillCollecting(view, isChosen));
 }
 

@@ -47,6 +47,8 @@ function bears(subject: ContainerView, { operation, path, readOnly }: RefusedOpe
   if (text.split('\n').some((line) => refusalError.test(line) && namesFile(line)))
     // A reason about this very path has named the mode or the read-only setting, but knows no owners.
     return !told.includes(path) || (readOnly === undefined && operation !== 'execute');
+  // Behind a folder without x, Node.js takes a module for missing.
+  if (operation === 'lookup' && text.includes(path)) return true;
   if (!isOpen) return false;
 
   const { lastWords = '', tail = '' } = subject.log() ?? {};

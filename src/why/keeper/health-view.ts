@@ -1,3 +1,4 @@
+import { differenceReason } from '../../base/index.ts';
 import {
   claimNamesOf,
   type Event,
@@ -97,6 +98,7 @@ export function createHealthView(sources: HealthSources): HealthView {
       const pulls = [...eventsOf(pod, 'reason=Pulled'), ...eventsOf(pod, 'reason=Pulling')];
       return events.get('reason=Pulled')?.hasSynced ? pulls.sort(newestFirst) : [];
     },
+    differencesOf: (pod) => eventsOf(pod, `reason=${differenceReason}`),
     syncsOf: (ingress) => eventsOf(ingress, 'reason=Sync'),
     ingressesOf(host) {
       const ingresses = sources.informer(viewedResources.Ingress);

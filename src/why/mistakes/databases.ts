@@ -3,6 +3,7 @@ import type { ContainerView } from '../container/container-view.ts';
 import { hasDefaultCommand, imageNameOf } from './known-images.ts';
 import { type ContainerRule, containerRule, type Mistake, setField } from './mistake.ts';
 import { isProjected, isWithin, mountsOf } from './mounted-files.ts';
+import { stopsAt } from './servers.ts';
 import { maySetVariable, setVariable } from './written-texts.ts';
 
 /** A database image that starts for the first time, without the password of its administrator. */
@@ -56,6 +57,31 @@ export const postgresVersion: ContainerRule = containerRule(['exit'], ({ contain
       version === undefined || !/(^|\/)postgres(:|$)/.test(image)
         ? undefined
         : setField(message('Change to {0}', meant), field, meant),
+  };
+});
+
+/** Examples: `FATAL:  configuration file "/a.conf" contains errors`, `FATAL:  invalid value for parameter "ssl"`. */
+const refusedConfiguration =
+  /^FATAL: {2}(?:configuration file "[^"]*" contains errors|could not load \/|.{0,80} parameter ")/m;
+const placeOfSetting = /in file "(?<path>[^"]+)" line (?<line>\d+)/;
+const placeOfRule = /line (?<line>\d+) of configuration file "(?<path>[^"]+)"/;
+
+/** A setting, or a line of pg_hba.conf, that PostgreSQL refuses at its start. */
+export const postgresConfig: ContainerRule = containerRule(['exit'], (subject, symptom) => {
+  const log = symptom?.log.trimEnd().split('\n').slice(-4).join('\n') ?? '';
+  if (!refusedConfiguration.test(log)) return undefined;
+  const { path, line } = (placeOfSetting.exec(log) ?? placeOfRule.exec(log))?.groups ?? {};
+  const setting = / parameter "([^"]*)"/.exec(log)?.[1];
+  if (path === undefined && setting === undefined) return undefined;
+  return {
+    id: 'server-config',
+    sentence: message('The server refuses its configuration.'),
+    more:
+      path === undefined || line === undefined
+        ? message('It stops at the setting {0}.', setting ?? '')
+        : stopsAt(subject, path, line),
+    short: message('wrong configuration'),
+    field: subject.path,
   };
 });
 

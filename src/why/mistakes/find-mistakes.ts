@@ -14,7 +14,7 @@ import {
   scriptSyntax,
   scriptWithoutShebang,
 } from './commands.ts';
-import { missingPassword, postgresFolder, postgresMount, postgresVersion } from './databases.ts';
+import { missingPassword, postgresConfig, postgresFolder, postgresMount, postgresVersion } from './databases.ts';
 import { desktopOnly } from './desktop-only.ts';
 import { flannelStart } from './flannel.ts';
 import { handlerArguments, longPreStop, probeTimeout, probeVariable } from './handlers.ts';
@@ -83,6 +83,7 @@ const containerRules: readonly ContainerRule[] = [
   postgresVersion,
   postgresMount,
   postgresFolder,
+  postgresConfig,
   readOnlyWrite,
   handlerArguments,
   probeVariable,

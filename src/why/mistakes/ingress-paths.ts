@@ -95,7 +95,7 @@ function patternMistake({ path, pathType, field }: Route, hasPatterns: boolean):
         path,
         pathType ?? '',
       ),
-      more: message('On a real cluster this would be refused by ingress-nginx.'),
+      more: message('ingress-nginx refuses such a path.'),
       field: type,
       repair: specific,
     };
@@ -144,9 +144,7 @@ function conflict(
       isBeside ? owner.name : `${owner.namespace ?? 'default'}/${owner.name}`,
       host + path,
     ),
-    more: message(
-      'On a real cluster this would be refused by ingress-nginx. Use another host or path, or delete one of the two.',
-    ),
+    more: message('ingress-nginx refuses the second Ingress. Use another host or path, or delete one of the two.'),
     short: message('path is taken'),
     field: [...field, 'path'],
     repair:

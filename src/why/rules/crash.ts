@@ -146,6 +146,7 @@ function explain(pod: Pod, container: ContainerWithStatus, end: ContainerStateTe
   const short = count < 2 ? message('crashed') : message('crashed {0} times', count);
   const { exitCode, reason } = end;
   if (reason === 'OOMKilled') return outOfMemory(pod, container, view);
+  if (initKilled.test(end.message ?? '')) return noMemoryToStart(pod, container, view);
   if (exitCode === 128 && end.message !== undefined && end.message !== '')
     return cannotStart(pod, container, end.message, view);
   const lastWords = view.logOf(pod, container.spec.name)?.lastWords ?? '';
@@ -276,6 +277,28 @@ function outOfMemory(pod: Pod, container: ContainerWithStatus, view: HealthView)
     ...(limit === undefined ? {} : { more: message('Its memory limit is {0}.', limit) }),
     short: message('out of memory'),
     fixes: more === undefined ? [] : changeField(message('Allow {0}', more), source?.ref, path, more),
+  };
+}
+
+/** runc, as in `container init was OOM-killed (memory limit too low?)`. */
+const initKilled = /container init was OOM-killed/;
+
+/** Such a limit mostly lacks its unit, or has `m` for `Mi`. */
+function noMemoryToStart(pod: Pod, container: ContainerWithStatus, view: HealthView): Explained {
+  const limit = container.spec.resources?.limits?.['memory'] ?? '';
+  const source = sourceOf(pod, view);
+  const meant = /^\d{2,4}m?$/.test(limit) ? `${Number.parseInt(limit, 10)}Mi` : '64Mi';
+  const path = fieldIn(source, container, 'resources', 'limits', 'memory');
+  return {
+    id: 'crash-memory',
+    sentence: message('The memory limit {0} is too small to start a container.', limit),
+    more: message(
+      'A number without a unit counts bytes, and {0} means thousandths. Megabytes are written as in {1}.',
+      'm',
+      meant,
+    ),
+    short: message('out of memory'),
+    fixes: changeField(message('Allow {0}', meant), source?.ref, path, meant),
   };
 }
 

@@ -29,6 +29,13 @@ afterEach(async () => {
 const apply = (...objects: readonly object[]) =>
   shell.run(`kubectl apply -f - <<EOF\n${objects.map((each) => JSON.stringify(each)).join('\n')}\nEOF`);
 
+/** Stores Ingresses that the webhook would refuse, by applying them while their class is another controller's. */
+async function applyUnchecked(...objects: readonly object[]): Promise<void> {
+  const otherClass = { metadata: { name: 'nginx' }, spec: { controller: 'example.com/other' } };
+  await apply({ apiVersion: 'networking.k8s.io/v1', kind: 'IngressClass', ...otherClass }, ...objects);
+  await shell.run('kubectl delete ingressclass nginx');
+}
+
 function runApp(name: string, replicas: number, namespace = 'default') {
   const metadata = { name, namespace };
   const labels = { app: name };
@@ -89,14 +96,14 @@ async function ask(service: string, lines: string): Promise<string> {
 const askIngress = (lines: string) => ask('lab-ingress.kube-system', lines);
 const warnings = async () => (await shell.run('events NotServed')).replaceAll(/^\S+ Warning NotServed ingress./gm, '');
 
-it('warns of what ingress-nginx would refuse, and serves it', async () => {
+it('goes on serving a stored Ingress that the webhook would refuse', async () => {
   const backend = { service: { name: 'a', port: { number: 80 } } };
   const rule = (host: string, path: string, pathType = 'Prefix') => ({
     ingressClassName: 'nginx',
     rules: [{ host, http: { paths: [{ path, pathType, backend }] } }],
   });
   const rewrite = { 'rewrite-target': '/$2' };
-  await apply(
+  await applyUnchecked(
     ingress('i1', rewrite, rule('a', '/api(/|$)(.*)', 'ImplementationSpecific')),
     ingress('i2', rewrite, rule('b', '/api(/|$)(.*)')),
     ingress('i3', {}, rule('c', '/api')),
@@ -110,14 +117,10 @@ it('warns of what ingress-nginx would refuse, and serves it', async () => {
     e/x → 404
     "
   `);
-  expect((await shell.run('events NotServed LabDifference')).replaceAll(/^\S+ Warning /gm, '')).toMatchInlineSnapshot(`
-    "LabDifference ingress/i2: On a real cluster this would be refused by ingress-nginx: ingress contains invalid paths: path /api(/|$)(.*) cannot be used with pathType Prefix
-    LabDifference ingress/i4: On a real cluster this would be refused by ingress-nginx: host "c" and path "/api" is already defined in ingress default/i3
-    NotServed ingress/i6: The path /* is not read as a pattern. Use a plain path with pathType Prefix, or the annotation use-regex.
+  expect((await shell.run('events NotServed')).replaceAll(/^\S+ Warning /gm, '')).toMatchInlineSnapshot(`
+    "NotServed ingress/i6: The path /* is not read as a pattern. Use a plain path with pathType Prefix, or the annotation use-regex.
     NotServed ingress/i7: The annotation nginx.ingress.kubernetes.io/limit-rps has no effect in the lab. On a real cluster this would take effect, if its name is right.
     NotServed ingress/i7: The annotation nginx.ingress.kubernetes.io/server-snippet has no effect in the lab.
-    LabDifference ingress/i7: On a real cluster this would be refused by ingress-nginx: nginx.ingress.kubernetes.io/server-snippet annotation cannot be used. Snippet directives are disabled by the Ingress administrator
-    LabDifference ingress/i7: On a real cluster this would need an ingressClassName, unless that cluster has a default.
     "
   `);
 });
@@ -202,7 +205,7 @@ it('names the Service that has taken port 80, and gets the port when that is del
 
 it('follows the annotations of ingress-nginx, and says which it does not', async () => {
   const canary = { canary: 'true', 'canary-weight': '25', 'canary-by-header': 'X-New', 'canary-by-cookie': 'new' };
-  await apply(
+  await applyUnchecked(
     secret('users', { auth: 'ann:{PLAIN}secret\n' }),
     ingress('root', { 'app-root': '/app', 'upstream-vhost': 'inside', 'proxy-body-size': '4' }),
     ingress('moved', { 'permanent-redirect': 'https://example.com/new' }),
@@ -272,7 +275,7 @@ it('serves the others beside patterns that nginx could not compile', async () =>
     return ingress(name, { 'use-regex': 'true' }, { rules: [{ host: `${name}.localhost`, http }] });
   };
   const large = Array.from({ length: 100 }, (_, index) => `/${index}${'.{1000}'.repeat(3)}`);
-  await apply(ingress('good', {}), withPaths('open', ['/\\Qa']), withPaths('large', large));
+  await applyUnchecked(ingress('good', {}), withPaths('open', ['/\\Qa']), withPaths('large', large));
   expect(await askIngress('good.localhost')).toContain(' 200');
   expect(await warnings()).toContain('open: The path /\\Qa is not a regular expression');
 });
@@ -314,7 +317,7 @@ it('caches for a snippet that only sets up a cache, and passes TLS through by it
   const passing = { 'ssl-passthrough': 'true' };
   const admin = ingress('admin', { 'allowlist-source-range': '1.2.3.4' }, { host: 'through' });
   await import('../../../src/linux/commands/openssl/openssl.ts'); // simulated time would not wait for it
-  await apply(
+  await applyUnchecked(
     { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } },
     { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: metadata.labels, ports: [{ port: 80 }] } },
     {

@@ -71,7 +71,7 @@ it('marks the later of two Ingresses with one host and path', () => {
   const ingress = (name: string): string =>
     `apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: ${name}}\nspec: {rules: [{host: h, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: ${name}, port: {number: 80}}}}]}}]}\n`;
   expect(inEditor(`${ingress('web')}---\n${ingress('api')}`).said()).toEqual([
-    'warning </> The Ingress web already has h/, and gets its requests. On a real cluster this would be refused by ingress-nginx. Use another host or path, or delete one of the two. [Change to /api]',
+    'warning </> The Ingress web already has h/, and gets its requests. ingress-nginx refuses the second Ingress. Use another host or path, or delete one of the two. [Change to /api]',
   ]);
 });
 

@@ -49,6 +49,21 @@ it('tells browsers and caches with `expires` how long to keep an answer, as the 
   expect(await run(read('expires.sh'), { 'expires.conf': read('expires.conf') })).toBe(read('expires.txt'));
 });
 
+it('guards, limits, redirects and answers ranges and conditions as the real nginx does', async () => {
+  if (process.env.RECORD === '1') record('guards');
+  expect(await run(read('guards.sh'), { 'guards.conf': read('guards.conf') })).toBe(read('guards.txt'));
+});
+
+it('speaks only the version of TLS that ssl_protocols names', async () => {
+  const conf =
+    'daemon off; events {} http { access_log off; server { listen 443 ssl; ssl_protocols TLSv1.2; ssl_certificate /site/c; ssl_certificate_key /site/k; return 200 $ssl_protocol; } }';
+  const script = `
+    openssl req -x509 -newkey ec -keyout k -out c -subj /CN=shop
+    nginx -c /site/a.conf 2>/dev/null & sleep 1
+    curl -sk https://localhost; kill $!`;
+  expect(await run(script, { 'a.conf': conf })).toBe('TLSv1.2');
+});
+
 it('curl says what is wrong with a certificate, and openssl shows it', async () => {
   const conf =
     'daemon off; events {} http { access_log off; server { listen 443 ssl; ssl_certificate /site/c; ssl_certificate_key /site/k; return 200; } }';
@@ -104,7 +119,7 @@ it('openssl s_client hangs up when it has shown the certificate', async () => {
 it('gives up on a server that does not answer in time', async () => {
   const conf =
     'daemon off; events {} http { access_log off; server { location / { proxy_pass http://127.0.0.1:81; proxy_read_timeout 7s; } } }';
-  const script = `apt-get update >/dev/null; apt-get install -y netcat >/dev/null; sleep 100 | nc -l -p 81 >/dev/null &
+  const script = `apt-get update >/dev/null; apt-get install -y netcat-openbsd >/dev/null; sleep 100 | nc -l -p 81 >/dev/null &
     nginx -c /site/a.conf 2>errors & sleep 1
     curl -so /dev/null -w '%{http_code} %{time_total}' localhost | cut -c 1-5; grep -o 'upstream timed [^,]*' errors; kill $!`;
   expect(await run(script, { 'a.conf': conf })).toBe(
@@ -114,7 +129,7 @@ it('gives up on a server that does not answer in time', async () => {
 
 it('passes bytes both ways after an upgrade', async () => {
   const proxy = 'proxy_pass http://127.0.0.1:81; proxy_set_header Upgrade $http_upgrade;';
-  const script = `apt-get update >/dev/null; apt-get install -y netcat >/dev/null
+  const script = `apt-get update >/dev/null; apt-get install -y netcat-openbsd >/dev/null
     { sleep 2; printf 'HTTP/1.1 101 OK\\r\\nUpgrade: x\\r\\n\\r\\nearly\\n'; sleep 2; echo late; } | nc -l -p 81 > got &
     nginx -c /site/a.conf 2>/dev/null & sleep 1
     { printf 'GET / HTTP/1.1\\r\\nHost: a\\r\\nUpgrade: x\\r\\n\\r\\n'; sleep 2; echo hello; sleep 2; } | nc localhost 80 | tail -n 5

@@ -75,10 +75,24 @@ it.each<[string, Partial<ContainerConfig>, ...string[]]>([
   ['after a script that fails', after('cd /docker-entrypoint.d; echo "exit 7" > a.sh; chmod +x a.sh'), 'exit 7'],
   [
     'with an ignored directive',
-    site('sub_filter a b; return 204;'),
+    site('http2 on; return 204;'),
     '204',
-    `the lab's nginx ignores "sub_filter" in /etc/nginx/conf.d/a.conf:1. On a real cluster this would take effect.`,
+    `the lab's nginx ignores "http2" in /etc/nginx/conf.d/a.conf:1. On a real cluster this would take effect.`,
   ],
+  [
+    'with a guard that the lab lacks',
+    site('valid_referers none;'),
+    'exit 1',
+    `the lab's nginx does not support "valid_referers" in /etc/nginx/conf.d/a.conf:1`,
+  ],
+  [
+    'with a directive of a later release',
+    site('early_hints on;'),
+    'exit 1',
+    'unknown directive "early_hints" in /etc/nginx/conf.d/a.conf:1',
+  ],
+  ['with directives that only tune', site('gzip_window 32k; uwsgi_modifier1 30; ssi off; return 204;'), '204'],
+  ['with a variable that nginx lacks', site('return 200 $ssl_nonsense;'), 'exit 1', 'unknown "ssl_nonsense" variable'],
   ['in place of another server', { image: 'ealen/echo-server', ...user, ...readOnly }, '200'],
 ])('nginx %s', async (_, config, ...expected) => {
   expect(await outcome(config)).toEqual(expected);

@@ -74,7 +74,7 @@ server { listen 82; return 200 "b $http_host "; }
 server {
   listen 80;
   ssl_protocols TLSv1.3;
-  location / { proxy_pass http://Backend; limit_req zone=one; }
+  location / { proxy_pass http://Backend; limit_req zone=one burst=9 nodelay; }
   location /own { allow 127.0.0.0/8; deny all; stub_status; }
   location /closed { allow 10.99.0.1; deny all; }
 }`;
@@ -101,6 +101,10 @@ it.each([
   ['upstream a { }', 'no servers are inside upstream'],
   ['server { allow me; }', 'invalid parameter "me"'],
   ['server { lisen 80; }', 'unknown directive "lisen"'],
+  ['fastcgi_redirect off;', 'unknown directive "fastcgi_redirect"'],
+  ['server { listen 80 proxy_protocol; }', `the lab's nginx does not support "listen proxy_protocol"`],
+  ['server { return 200 $connection; }', `the lab's nginx does not support "$connection"`],
+  ['map $uri $a { volatile; }', `the lab's nginx does not support "volatile"`],
 ])('nginx refuses %s', async (text, message) => {
   const lab = createLab();
   const { id } = await lab.run({

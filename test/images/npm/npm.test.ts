@@ -292,6 +292,32 @@ node_modules/word/package.json:1.0.0
     );
   });
 
+  const both = { tool: '1', word: '1.1.0' };
+  it.each([
+    ['yarn -s', { dependencies: { tool: '1' }, resolutions: { '**/word': '1.0.0' } }, '1.0.0'],
+    ['yarn -s', { dependencies: both, resolutions: { word: '1.0.0' } }, '1.0.0 1.1.0'],
+    ['pnpm i -s', { dependencies: both, pnpm: { overrides: { word: '1.0.0' } } }, '1.0.0'],
+    ['pnpm i -s', { dependencies: both, pnpm: { overrides: { 'tool@1>word': '1.0.0' } } }, '1.0.0 1.1.0'],
+  ])('with `%s` and %j, install %s', async (command, manifest, expected) => {
+    const words = 'find . -path "*/word/package.json" | xargs grep -ho "1\\.[0-9]\\.0" | sort | xargs';
+    expect(await run(withNpm, manifest, `corepack enable; ${command} 2> /dev/null; ${words}`)).toBe(`${expected}\n[0]`);
+  });
+
+  it('apply a resolution that the lock file does not have yet', async () => {
+    const script = `sed -i 's/^{/{"resolutions":{"tool\\/word":"1.2.0"},/' package.json; yarn -s; ${versions}`;
+    expect(await runLocked(withNpm, 'Yarn 1', script)).toContain('tool/node_modules/word/package.json:1.2.0');
+  });
+
+  it.each([
+    ['yarn', { resolutions: { 'a/b/word': '1' } }, 'can\'t apply {"a/b/word":"1"}'],
+    ['yarn', { resolutions: { word: 'file:../word' } }, 'only from the npm registry'],
+    ['pnpm i', { pnpm: { overrides: { word: '-' } } }, 'can\'t apply {"word":"-"}'],
+    ['echo "overrides: {word: \'-\'}" > pnpm-workspace.yaml; pnpm i', {}, 'can\'t apply {"word":"-"}'],
+  ])('with `%s`, refuse %j', async (command, manifest, message) => {
+    const output = await run(withoutNpm, { dependencies: { tool: '1' }, ...manifest }, `corepack enable; ${command}`);
+    expect([output, output.slice(-3)]).toEqual([expect.stringContaining(message), '[1]']);
+  });
+
   it("give options to a script that has the name of the other's command", async () => {
     expect(await run(withoutNpm, { scripts: { fetch: 'echo' } }, 'yarn -s fetch --all')).toBe('--all\n[0]');
   });
@@ -313,6 +339,7 @@ node_modules/word/package.json:1.0.0
     ['pnpm 12', `${changed}; CI=true pnpm i`, 'ERR_PNPM_OUTDATED_LOCKFILE'],
     ['pnpm 12', `${changed}; CI=true pnpm i --no-frozen-lockfile`, passes],
     ['pnpm 12', 'cd /; pnpm --dir app i --store-dir /store --frozen-lockfile', passes],
+    ['pnpm 12', 'echo "overrides: {word: 1.0.0}" > pnpm-workspace.yaml; pnpm ci', 'ERR_PNPM_LOCKFILE_CONFIG_MISMATCH'],
     ['pnpm 12', 'rm pnpm-lock.yaml; pnpm i --frozen-lockfile', 'ERR_PNPM_NO_LOCKFILE'],
   ])('with %s, `%s` says: %s', async (format, script, message) => {
     expect(await runLocked(withoutNpm, format, script)).toMatch(new RegExp(`^error ${message}.*\\[1\\]$`, 's'));

@@ -1,13 +1,14 @@
 import { join } from 'node:path';
 import { copyPostgresFiles } from '../../../scripts/postgres-files.ts';
 import type { World } from '../../../src/platform/index.ts';
+import type { ContainerConfig } from '../../../src/nodes/containers/index.ts';
 import { containerConfig, createLab, filesMount } from '../../nodes/containers/lab.ts';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { buildParts } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Runs a PostgreSQL for the tests of one file. */
-export function usePostgres(options: { readonly world?: World } = {}) {
+export function usePostgres(options: { readonly world?: World } = {}, changes: Partial<ContainerConfig> = {}) {
   const folder = temporaryFolder();
   const lab = createLab({
     ...options,
@@ -23,6 +24,7 @@ export function usePostgres(options: { readonly world?: World } = {}) {
         '2.sh': 'psql -U "$POSTGRES_USER" -d "$POSTGRES_DB" -c "create domain amount as int"',
       }),
     ],
+    ...changes,
   };
   let server: Awaited<ReturnType<typeof lab.run>>;
   const sh = async (script: string) =>

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import pg from 'pg';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { logHas } from '../../nodes/containers/lab.ts';
+import { filesMount, logHas } from '../../nodes/containers/lab.ts';
 import { machinePort } from '../nodejs/machine-port.ts';
 import {
   isRecording,
@@ -13,7 +13,7 @@ import {
 } from '../../nodes/containers/transcript.ts';
 import { usePostgres } from './postgres-lab.ts';
 
-const { lab, sh, server } = usePostgres();
+const { lab, sh, killAndStart, server } = usePostgres();
 
 describe('postgres', { timeout: 60_000 }, () => {
   it('does not start without a password', async () => {
@@ -26,20 +26,18 @@ describe('postgres', { timeout: 60_000 }, () => {
 
   it("gives the user of Bitnami's image a database, but not the superuser's rights or password", async () => {
     const environment = { POSTGRESQL_USERNAME: 'my-app', POSTGRESQL_PASSWORD: "it's", POSTGRESQL_DATABASE: 'shop' };
-    const { id, sandbox } = await lab.run({ image: 'bitnami/postgresql:16.4.0-debian-12-r1', environment });
+    const { id, sandbox } = await lab.run({
+      image: 'bitnami/postgresql:16.4.0-debian-12-r1',
+      environment: { ...environment, POSTGRESQL_TIMEZONE: 'Asia/Seoul', POSTGRESQL_CLIENT_MIN_MESSAGES: 'error' },
+      mounts: [filesMount('/bitnami/postgresql/conf/conf.d', { 'override.conf': 'statement_timeout = 1min' })],
+    });
     onTestFinished(() => lab.runtime.removePodSandbox(sandbox.id));
     await logHas(lab, id, 'ready to accept connections');
     expect(
       await sh(`export PGHOST=${sandbox.ip} PGPASSWORD="it's"
-psql "user='my-app' dbname=shop" -At -c 'create table a (b int)' -c 'select rolsuper from pg_roles where rolname = current_user'
+psql "user='my-app' dbname=shop" -At -c 'create table a (b int)' -c 'select rolsuper from pg_roles where rolname = current_user' -c 'show timezone' -c 'show statement_timeout'
 psql -U postgres -c 'select 1'`),
-    ).toMatch(/^CREATE TABLE\nf\n.*password authentication failed for user "postgres"/);
-  });
-
-  it('says that it ignores a rule in pg_hba.conf', async () => {
-    expect(await lab.log(server().id)).not.toContain('pg_hba.conf');
-    await sh('echo host all all all reject >> $PGDATA/pg_hba.conf; psql -c "select 1"');
-    expect(await lab.log(server().id)).toContain('by the rules in pg_hba.conf');
+    ).toMatch(/^CREATE TABLE\nf\nAsia\/Seoul\n1min\n.*password authentication failed for user "postgres"/);
   });
 
   it('has a psql that prints what the real one prints', async () => {
@@ -95,5 +93,21 @@ psql -U postgres -c 'select 1'`),
     expect((await counted).rows).toEqual([{ count: '20' }]);
     other.release();
     await pool.end();
+  });
+
+  it("sorts text by its bytes in Alpine's image, where public belongs to the database's owner", async () => {
+    const sorted = "select string_agg(x, '' order by x) from unnest('{b,A,a,B}'::text[]) x";
+    const mayCreate = "select has_schema_privilege('public', 'public', 'create')";
+    expect(await sh(`psql -At -c "${sorted}" -c "${mayCreate}"`)).toBe('ABab\nf\n');
+  });
+
+  it('still starts on the data of an earlier release, and admits its clients', async () => {
+    await sh(`cd $PGDATA; rm PG_IMAGE_ORDER; echo 'host all all all reject' > pg_hba.conf
+      printf '%s\\n' "timezone = 'Etc/GMT0'" 'port = 1' 'ssl = on' 'work_mem = much' 'lock_timeout = 5s' > postgresql.conf`);
+    await killAndStart();
+    const login = `PGPASSWORD=secret psql -h ${server().sandbox.ip} -At`;
+    expect(await sh(`${login} -c 'show timezone' -c 'show lock_timeout'`)).toBe('UTC\n5s\n');
+    const log = await lab.log(server().id);
+    for (const words of ['"ssl": "on"', '"work_mem": "much"', 'by pg_hba.conf']) expect(log).toContain(words);
   });
 });

@@ -55,14 +55,17 @@ const inLab = async (): Promise<pg.ClientConfig> => ({
 });
 
 describe('the clients of postgres', { timeout: 120_000 }, () => {
-  it.each(['sessions', 'session-defaults'])('have their own %s, as on a real server', async (name) => {
-    // To record, PGHOST and PGPORT must lead to a new real server with the superuser app and the database shop.
-    const file = `testdata/${name}.txt`;
-    const script = readFileSync(new URL(file, import.meta.url), 'utf8');
-    const played = await play(script, isRecording ? {} : await inLab());
-    if (isRecording) writeFileSync(new URL(file, import.meta.url), played);
-    else expect(played).toBe(script);
-  });
+  it.each(['sessions', 'session-defaults', 'session-timeouts'])(
+    'have their own %s, as on a real server',
+    async (name) => {
+      // To record, PGHOST and PGPORT must lead to a new real server with the superuser app and the database shop.
+      const file = `testdata/${name}.txt`;
+      const script = readFileSync(new URL(file, import.meta.url), 'utf8');
+      const played = await play(script, isRecording ? {} : await inLab());
+      if (isRecording) writeFileSync(new URL(file, import.meta.url), played);
+      else expect(played).toBe(script);
+    },
+  );
 
   it("get an error that names the lab's limit where one session can't do the same", async () => {
     const script = readFileSync(new URL('testdata/session-limits.txt', import.meta.url), 'utf8');
@@ -80,6 +83,22 @@ describe('the clients of postgres', { timeout: 120_000 }, () => {
     const script = `a+ ${JSON.stringify({ user: 'plain', options })}\na> select 1`;
     expect(await play(script, await inLab()).catch(String)).toContain(error);
     expect(await sh("psql -tAc 'show log_statement'")).toBe('none\n');
+  });
+
+  it('are disconnected after the timeout of a transaction or an idle session', async () => {
+    const address = { ...(await inLab()), user: 'app', database: 'shop', password: 'secret' };
+    const codeAfter = async (sql: string) => {
+      const client = new pg.Client(address);
+      await client.connect();
+      return new Promise((resolve) => {
+        const fail = (error: Error) => resolve((error as pg.DatabaseError).code);
+        client.on('error', fail).query(sql).catch(fail);
+      });
+    };
+    expect(await codeAfter('set idle_session_timeout = 20')).toBe('57P05');
+    expect(await codeAfter('set idle_in_transaction_session_timeout = 20; begin')).toBe('25P03');
+    expect(await codeAfter('set transaction_timeout = 100; begin')).toBe('25P04');
+    expect(await codeAfter('set transaction_timeout = 20; select pg_sleep(60)')).toBe('25P04');
   });
 
   it('include psql, which passes on its options', async () => {

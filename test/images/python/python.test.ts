@@ -74,6 +74,32 @@ while True: pass`;
     expect(await lab.log(id)).toBe('fits\n');
   });
 
+  it('takes only the input that it reads', async () => {
+    const sh = await shell();
+    const program = `import os, select, subprocess
+select.select([0], [], []); print(os.read(0, 2), flush=True); subprocess.run(["sh", "-c", "read x; echo $x"])`;
+    expect(await sh(`printf 'abc\\nrest\\n' | { python -c '${program}'; cat; }`)).toBe("b'ab'\nc\nrest\n");
+  });
+
+  it("has Linux's numbers for errors", async () => {
+    const sh = await shell();
+    const program = `import errno, os, socket
+for work in lambda: open("/none"), lambda: os.rmdir("/usr"), lambda: socket.create_connection(("127.0.0.1", 1)):
+    try: work()
+    except OSError as error: print(type(error).__name__, error.errno, error)
+print(errno.EEXIST, errno.errorcode[11], os.strerror(13), repr(OSError(2, "a")), repr(OSError(44, "b")))`;
+    expect(await sh(`python -c '${program}'`)).toBe(`FileNotFoundError 2 [Errno 2] No such file or directory: '/none'
+OSError 39 [Errno 39] Directory not empty: '/usr'
+ConnectionRefusedError 111 [Errno 111] Connection refused
+17 EAGAIN Permission denied FileNotFoundError(2, 'a') OSError(44, 'b')
+`);
+  });
+
+  it('does not install psycopg2 without the tools that build it', async () => {
+    const sh = await shell();
+    expect(await sh('pip install psycopg2; echo $?')).toMatch(/Error: pg_config executable not found\.\n.*\n1\n$/);
+  });
+
   it('refuses Python 2 by name', async () => {
     const { id } = await run({ image: 'python:2.7', command: ['python', '-V'] });
     expect(await lab.exit(id)).toBe(126);

@@ -45,6 +45,24 @@ async function wireAnswers(port: number, script: string): Promise<string> {
   return answers;
 }
 
+/** The events that a subscriber hears while a script runs. */
+async function eventsOf(port: number, script: string): Promise<string> {
+  const [listener, client] = [new Redis(port, '127.0.0.1'), new Redis(port, '127.0.0.1')];
+  const events: string[] = [];
+  listener.on('pmessage', (_, channel, text) => events.push(`${channel.replace('__key', '')} ${text}`));
+  await client.flushall();
+  await client.config('SET', 'notify-keyspace-events', 'EAnm');
+  await listener.psubscribe('*');
+  for (const [name = '', ...words] of script.split('; ').map((line) => line.split(' '))) await client.call(name, words);
+  await client.config('SET', 'notify-keyspace-events', '');
+  await listener.quit();
+  await client.quit();
+  return `${events.join(', ')}\n`;
+}
+
+const answersOf = (port: number, script: string): Promise<string> =>
+  script.startsWith('EVENTS ') ? eventsOf(port, script.replace('EVENTS ', '')) : wireAnswers(port, script);
+
 describe('redis', () => {
   it('gives the recorded answers of a real redis-server and redis-cli', async () => {
     if (isRecording) {
@@ -56,7 +74,7 @@ describe('redis', () => {
       writeTranscript(
         'images/redis/testdata/redis.txt',
         await play('images/redis/testdata/redis.txt', (script) =>
-          script.includes('redis-cli') ? sh(script) : wireAnswers(16379, script),
+          script.includes('redis-cli') ? sh(script) : answersOf(16379, script),
         ),
       );
     }
@@ -64,7 +82,7 @@ describe('redis', () => {
     const port = await machinePort(lab, ip, 6379);
     expect(
       await play('images/redis/testdata/redis.txt', (script) =>
-        script.includes('redis-cli') ? sh(script) : wireAnswers(port, script),
+        script.includes('redis-cli') ? sh(script) : answersOf(port, script),
       ),
     ).toEqual(readTranscript('images/redis/testdata/redis.txt'));
   });

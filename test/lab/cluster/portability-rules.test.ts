@@ -8,6 +8,7 @@ import { applicationDefinition } from '../../../src/add-ons/argo-cd/controller/d
 import { defaultCorefile } from '../../../src/formats/index.ts';
 import { portabilityRules } from '../../../src/lab/cluster/portability-rules.ts';
 import { applications, builtinResources, labDriver } from '../../../src/kubernetes/api/index.ts';
+import { findDifferences } from '../../../src/kubernetes/portability/index.ts';
 import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell, type ScriptShell } from '../../control-plane/controllers/script-shell.ts';
 
@@ -42,6 +43,12 @@ const settings = (name: string, key: string, text: string) =>
 const corefile = (word: string) => settings('coredns', 'Corefile', defaultCorefile.replace(word, '%'));
 const application = (namespace: string, folder: string) =>
   `metadata: {name: a, namespace: ${namespace}}, spec: {project: default, destination: {}, source: {repoURL: /a, path: ${folder}}}`;
+
+const ingress = (name: string, path: string, annotations = '') =>
+  `metadata: {name: ${name}, annotations: {${annotations}}}, spec: {ingressClassName: nginx, rules: [{host: a.localhost, http: {paths: [{path: "${path}", pathType: Prefix, backend: {service: {name: a, port: {number: 80}}}}]}}]}`;
+const ingressType = 'networking.k8s.io/v1 Ingress';
+const applyIngress = (fields: string) =>
+  shell.run(`kubectl apply -f - <<EOF\n{apiVersion: networking.k8s.io/v1, kind: Ingress, ${fields}}\nEOF`);
 
 // The mistake, and then its repair, takes the place of %.
 it.each([
@@ -79,20 +86,12 @@ it.each([
     'own',
     'spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: a}, metrics: [{type: Pods, pods: {metric: {name: %}, target: {type: AverageValue, averageValue: 1}}}]}',
   ],
-  [
-    'batch/v1 CronJob',
-    'JST',
-    'UTC',
-    `spec: {schedule: "@daily", timeZone: %, jobTemplate: {spec: {template: {spec: {restartPolicy: Never, ${containers}}}}}}`,
-  ],
   ['node.k8s.io/v1 RuntimeClass', 'runsc', 'runc', 'handler: %'],
   ['argoproj.io/v1alpha1 Application', 'default', 'argocd', application('%', 'a')],
-  ['argoproj.io/v1alpha1 Application', '$ARGOCD_APP_NAME', 'a', application('argocd', '%')],
+  ['networking.k8s.io/v1 Ingress', 'null', 'nginx', ingress('a', '/').replace('nginx', '%')],
   ['v1 ConfigMap', 'userspace', 'ipvs', settings('kube-proxy', 'config.conf', 'mode: %')],
   ['v1 ConfigMap', '스케줄러', 'scheduler', settings('kube-proxy', 'config.conf', 'ipvs: {%: rr}')],
-  ['v1 ConfigMap', '# ready', 'ready', corefile('ready')],
-  ['v1 ConfigMap', '10.96.0.10', '192.0.2.1', corefile('/etc/resolv.conf')],
-  ['v1 ConfigMap', 'falltrough', 'fallthrough', corefile('fallthrough')],
+  ['v1 ConfigMap', 'expire 5s', 'max_concurrent 5', corefile('max_concurrent 1000')],
 ])('a %s with %s gets a warning, but not with %s', async (type, wrong, right, fields) => {
   expect(await warningsOf(type, fields.replace('%', wrong))).toEqual([
     expect.stringMatching(/^Warning: .*On a real cluster this would /),
@@ -100,19 +99,71 @@ it.each([
   expect(await warningsOf(type, fields.replace('%', right))).toEqual([]);
 });
 
+it.each([
+  [ingressType, '/api(/|$)(.*)', '/api', ingress('a', '%'), 'denied the request: ingress contains invalid paths'],
+  [
+    ingressType,
+    'server-snippet',
+    'app-root',
+    ingress('a', '/', 'nginx.ingress.kubernetes.io/%: /a'),
+    'Snippet directives are disabled',
+  ],
+  [
+    'batch/v1 CronJob',
+    'JST',
+    'UTC',
+    `spec: {schedule: "@daily", timeZone: %, jobTemplate: {spec: {template: {spec: {restartPolicy: Never, ${containers}}}}}}`,
+    'spec.timeZone: Invalid value: "JST": unknown time zone JST',
+  ],
+  [
+    'v1 Pod',
+    'RestartAllContainers',
+    'Restart',
+    'spec: {containers: [{name: a, image: nginx, restartPolicy: Never, restartPolicyRules: [{action: %, exitCodes: {operator: In, values: [1]}}]}]}',
+    'RestartAllContainers',
+  ],
+  ['argoproj.io/v1alpha1 Application', '$ARGOCD_APP_NAME', 'a', application('argocd', '%'), '$ARGOCD_'],
+  ['v1 ConfigMap', '# ready', 'ready', corefile('ready'), '"ready"'],
+  ['v1 ConfigMap', '10.96.0.10', '192.0.2.1', corefile('/etc/resolv.conf'), 'loop'],
+  ['v1 ConfigMap', 'falltrough', 'fallthrough', corefile('fallthrough'), 'falltrough'],
+])('a %s with %s is refused, but not with %s', async (type, wrong, right, fields, error) => {
+  const [refusal = ''] = await warningsOf(
+    type,
+    fields.replace('%', () => wrong),
+  );
+  expect(refusal).toMatch(/^(?:Error from server|The CronJob)/);
+  expect(refusal).toContain(error);
+  expect(await warningsOf(type, fields.replace('%', right))).toEqual([]);
+});
+
+it('refuses the host and path of another Ingress, and lets a stored Ingress keep what it has', async () => {
+  const otherClass =
+    '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: nginx}, spec: {controller: a.example/b}}';
+  await shell.run(`kubectl create -f - <<EOF\n${otherClass}\nEOF`);
+  expect(await applyIngress(ingress('stored', '/old(.*)'))).toContain('created');
+  await shell.run('kubectl delete ingressclass nginx');
+
+  expect(await applyIngress(ingress('stored', '/old(.*)', 'team: a'))).toContain('configured');
+  expect(await applyIngress(ingress('stored', '/new(.*)'))).toContain('denied the request');
+  expect(await applyIngress(ingress('stored', '/taken'))).toContain('configured');
+  expect(await applyIngress(ingress('second', '/taken'))).toContain('is already defined in ingress default/stored');
+  expect(await applyIngress(ingress('canary', '/taken', 'nginx.ingress.kubernetes.io/canary: "true"'))).toContain(
+    'created',
+  );
+});
+
 it('no manifest of a lesson gets a warning', () => {
   // It stands for the lab's storage class, and for the namespace of a lesson with a repository.
-  const lookup = () => ({ provisioner: labDriver, metadata: { labels: { [argoCdLabel]: 'on' } } }) as never;
+  const found = { provisioner: labDriver, metadata: { labels: { [argoCdLabel]: 'on' } } } as never;
+  const lookup = { get: () => found, list: () => [] };
   const objects = globSync('lessons/*/{files,start}/**/*.yaml', { cwd: root })
     .map((file) => readFileSync(path.join(root, file), 'utf8'))
     .flatMap((text) => (text.includes('{{') ? [] : [...parseAllDocuments(text)].map((document) => document.toJS())))
     .filter((object) => object?.metadata);
   const warnings = objects.flatMap((object) => {
     const type = [...builtinResources, applications].find(({ kind }) => kind === object?.kind);
-    const rule = type && portabilityRules.resources[[type.resource, type.group].filter(Boolean).join('.')];
-    const podSpec = (object?.spec?.template ?? object)?.spec ?? {};
-    return [...(rule?.(object as never, lookup) ?? []), ...portabilityRules.podSpec(podSpec, lookup)];
+    return type === undefined ? [] : findDifferences(portabilityRules, type, object, lookup);
   });
   expect(objects.length).toBeGreaterThan(100);
-  expect(warnings.filter(Boolean)).toEqual([]);
+  expect(warnings).toEqual([]);
 });

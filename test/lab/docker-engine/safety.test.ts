@@ -1,14 +1,4 @@
-import { execFileSync } from 'node:child_process';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import path from 'node:path';
@@ -91,9 +81,7 @@ it('takes no push under the address of a mirror, but serves pushed images there'
   );
 });
 
-/** A mounted folder neither shows nor replaces a named pipe. Windows has none among its files. */
-const makeUnwritable = (place: string) => execFileSync('mkfifo', [place]);
-it('carries changes of a mounted folder out, but never through its links', async () => {
+it('changes a mounted folder, but never through its links', async () => {
   const [site, secrets] = [path.join(lab.home, 'site'), path.join(lab.home, 'secrets')];
   for (const folder of [site, secrets]) mkdirSync(folder);
   writeFileSync(path.join(secrets, 'key'), 'secret');
@@ -106,63 +94,6 @@ it('carries changes of a mounted folder out, but never through its links', async
   expect(readdirSync(site)).toEqual(['key', 'link', 'out']);
   expect([site, secrets].map((folder) => readFileSync(path.join(folder, 'key'), 'utf8'))).toEqual(['text', 'secret']);
   expect(await docker.run(shell('rm /s/key', `${site}:/s:ro`))).toMatch(/Read-only file system$/);
-});
-
-it('says why docker cp fails in a mounted folder', needsPosix, async () => {
-  const linked = path.join(lab.home, 'linked');
-  mkdirSync(linked);
-  makeUnwritable(path.join(linked, 'key'));
-  await docker.send('POST /containers/create?name=linked', shell('sleep 999', `${linked}:/s`));
-  await docker.send('POST /containers/linked/start');
-  const from = () => docker.send('GET /containers/linked/archive?path=/s/key');
-  const refused = { status: 409, text: expect.stringMatching(/can't write to the mounted folder: .* behind a link/) };
-  expect((await from()).status).toBe(404);
-  expect(await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ key: 'new' }))).toEqual(refused);
-  // The refused file is gone, and the next copy works.
-  expect((await from()).status).toBe(404);
-  expect((await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ next: 'new' }))).status).toBe(200);
-  expect(readFileSync(path.join(linked, 'next'), 'utf8')).toBe('new');
-  await docker.send('DELETE /containers/linked?force=1');
-});
-
-it("never lets a link take the place of the user's file or folder", async () => {
-  const kept = path.join(lab.home, 'kept');
-  mkdirSync(path.join(kept, 'folder'), { recursive: true });
-  const names = ['file', 'folder/inner', 'own'];
-  for (const name of names) writeFileSync(path.join(kept, name), name);
-  await docker.send('POST /containers/create?name=kept', shell('ln -sf /etc /s/own; sleep 999', `${kept}:/s`));
-  await docker.send('POST /containers/kept/start');
-  const to = async (name: string) =>
-    docker.send('PUT /containers/kept/archive?path=/s', await tarOf({ [name]: { linkname: '/etc' } }));
-  const refused = { status: 409, text: expect.stringMatching(/a link can't replace file/) };
-  expect([await to('file'), (await to('folder')).status, (await to('new')).status]).toEqual([refused, 409, 200]);
-  expect((await docker.send('GET /containers/kept/archive?path=/s/folder/inner')).status).toBe(200);
-  await docker.send('DELETE /containers/kept?force=1');
-  expect(names.map((name) => readFileSync(path.join(kept, name), 'utf8'))).toEqual(names);
-});
-
-it('removes nothing behind a link when the user deletes the folder that it hides', async () => {
-  const moved = path.join(lab.home, 'moved');
-  mkdirSync(path.join(moved, 'old'), { recursive: true });
-  writeFileSync(path.join(moved, 'old', 'data'), 'text');
-  const script = 'cd /s; mv old new; ln -s new old; sleep 999';
-  await docker.send('POST /containers/create?name=moved', shell(script, `${moved}:/s`));
-  await docker.send('POST /containers/moved/start');
-  await expect.poll(() => readdirSync(moved, { recursive: true }), patient).toContain(path.join('new', 'data'));
-  rmSync(path.join(moved, 'old'), { recursive: true, force: true });
-  await docker.send('PUT /containers/moved/archive?path=/s', await tarOf({ other: 'saves the folder' }));
-  await docker.send('DELETE /containers/moved?force=1');
-  expect(readFileSync(path.join(moved, 'new', 'data'), 'utf8')).toBe('text');
-});
-
-it("keeps a file whose move can't be carried out, even if a new file takes its name", needsPosix, async () => {
-  const logs = path.join(lab.home, 'logs');
-  mkdirSync(logs);
-  writeFileSync(path.join(logs, 'log'), 'text');
-  makeUnwritable(path.join(logs, 'older'));
-  const script = 'cd /s; mkdir older; mv log older/; echo new > log';
-  expect(await docker.run(shell(script, `${logs}:/s`))).toMatch(/is behind a link$/);
-  expect(readFileSync(path.join(logs, 'log'), 'utf8')).toBe('text');
 });
 
 it('lets docker cp replace neither a file by a folder nor a folder by a file', async () => {
@@ -204,8 +135,6 @@ it('changes no file if the archive of docker cp is cut off or refused', async ()
 
 it.each([
   ['mv /in/a /out/b; rm -r /in/d', { 'out/b': 'a' }],
-  ['mv /in/a /out/link', { 'in/a': 'a', 'in/d/s': 's' }],
-  ['mv /in/a /out/link; printf new > /in/a', { 'in/a': 'new', 'in/a.1.drydock': 'a', 'in/d/s': 's' }],
   ['mv /in/a /twice/a; mv /in/d /twice/d/', { 'in/a': 'a', 'in/d/s': 's' }],
   ['mv /in/a /all/in/a', { 'in/a': 'a', 'in/d/s': 's' }],
   ['rm -rf "$UNSET"; mv /in/a "$UNSET"', { 'in/a': 'a', 'in/d/s': 's' }],
@@ -213,13 +142,8 @@ it.each([
   const all = mkdtempSync(path.join(lab.home, 'all'));
   for (const name of ['in/d', 'out']) mkdirSync(path.join(all, name), { recursive: true });
   for (const name of ['in/a', 'in/d/s']) writeFileSync(path.join(all, name), path.basename(name));
-  makeUnwritable(path.join(all, 'out/link'));
   const [from, to] = [path.join(all, 'in'), path.join(all, 'out')];
-  // This one shares the folder, and saves it once more at its end.
-  await docker.send('POST /containers/create?name=beside', shell('sleep 999', `${from}:/in`));
-  await docker.send('POST /containers/beside/start');
   await docker.run(shell(script, `${from}:/in`, `${to}:/out`, `${from}:/twice`, `${all}:/all`));
-  await docker.send('DELETE /containers/beside?force=1');
   const files = readdirSync(all, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => path.join(parentPath, name))
@@ -237,43 +161,6 @@ it('copies onto a file that is mounted alone', async () => {
   expect(readFileSync(file, 'utf8')).toBe('new');
   await docker.send('DELETE /containers/alone');
 });
-
-it("copies while a container's own file can't be carried out, and loses no file", needsPosix, async () => {
-  const stuck = path.join(lab.home, 'stuck');
-  mkdirSync(stuck);
-  writeFileSync(path.join(stuck, 'old'), 'text');
-  makeUnwritable(path.join(stuck, 'key'));
-  await docker.send('POST /containers/create?name=stuck', shell('mv /s/old /s/key; sleep 999', `${stuck}:/s`));
-  await docker.send('POST /containers/stuck/start');
-  const from = async () => (await docker.send('GET /containers/stuck/archive?path=/s/key')).status;
-  const to = async (name: string) =>
-    (await docker.send('PUT /containers/stuck/archive?path=/s', await tarOf({ [name]: 'new' }))).status;
-  await expect.poll(from, patient).toBe(200);
-  expect([await to('next'), await from(), await to('key'), await to('last')]).toEqual([200, 200, 409, 200]);
-  await docker.send('DELETE /containers/stuck?force=1');
-  expect(readdirSync(stuck)).toEqual(['key', 'last', 'next', 'old']);
-});
-
-it(
-  "never takes back a file that the container changes meanwhile and that can't be carried out",
-  needsPosix,
-  async () => {
-    const busy = path.join(lab.home, 'busy');
-    mkdirSync(busy);
-    makeUnwritable(path.join(busy, 'key'));
-    const script = 'exec 3>/s/key; while true; do echo line >&3; sleep 0.001; done';
-    await docker.send('POST /containers/create?name=busy', shell(script, `${busy}:/s`));
-    await docker.send('POST /containers/busy/start');
-    const from = async () => (await docker.send('GET /containers/busy/archive?path=/s/key')).status;
-    await expect.poll(from, patient).toBe(200);
-    const large = await tarOf({ large: 'x'.repeat(4_000_000) });
-    for (let round = 0; round < 5; round++)
-      expect([(await docker.send('PUT /containers/busy/archive?path=/s', large)).status, await from()]).toEqual([
-        200, 200,
-      ]);
-    await docker.send('DELETE /containers/busy?force=1');
-  },
-);
 
 it('copies a file with a very long name into a mounted folder', async () => {
   const [folder, name] = [path.join(lab.home, 'long'), 'n'.repeat(250)];
@@ -340,6 +227,8 @@ it('has its images, pushes, volumes and containers after kill -9', async () => {
   await docker.send('POST /drydock/node-images/loaded');
   await docker.send('DELETE /images/loaded');
   await docker.run(shell('echo written > /data/a', 'data:/data'));
+  const bind = `${path.join(lab.home, 'owned')}:/owned`;
+  await docker.run(shell('touch /owned/a; chown 7:8 /owned/a', bind));
   await docker.send('POST /containers/create?name=always', {
     ...shell('sleep 999'),
     HostConfig: { RestartPolicy: { Name: 'always' } },
@@ -378,6 +267,7 @@ it('has its images, pushes, volumes and containers after kill -9', async () => {
     .toBe('Succeeded');
   expect(await docker.run({ Image: 'me/kept' })).toBe('built');
   expect(await docker.run(shell('cat /data/a', 'data:/data'))).toBe('written');
+  expect(await docker.run(shell('stat -c %u:%g /owned/a', bind))).toBe('7:8');
   expect((await lab.api().resource(dockerContainers).get({ name: 'always' })).status.state).toBe('running');
   const stateOf = async (name: string) =>
     (

@@ -415,6 +415,12 @@ describe('A program of the computer', needsPosix, () => {
     expect(await terminal.run('missing')).toBe('bash: missing: command not found\n[127]');
   });
 
+  it('leaves the input that it has not read to the next command', async () => {
+    install('two', 'const fs = require("fs"), b = Buffer.alloc(2); fs.readSync(0, b); console.log(String(b))');
+    expect(await terminal.run('printf "a\\nb\\n" | while read x; do show >/dev/null; echo $x; done')).toBe('a\nb\n');
+    expect(await terminal.run('seq 100000 200000 | { two; wc -c; }')).toBe('10\n700005\n');
+  });
+
   it('leaves the lines that were pasted after it to the shell', async () => {
     terminal.type('show > /dev/null\recho $((6 * 7))\r');
     const commands: string[] = [];

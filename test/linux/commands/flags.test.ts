@@ -110,7 +110,7 @@ it.each([
   [
     'debian',
     `apt-get update --allow-releaseinfo-change-suite --error-on=any
-    apt-get install -y --show-progress --verbose-versions --no-remove curl
+    apt-get install -y --show-progress --verbose-versions --no-remove curl procps
     apt-get install --assume-yes=true --install-recommends=false --no-show-upgraded -q=2 tini
     ps -elf | grep '^F S UID .* PRI  NI ADDR SZ WCHAN  STIME'
     ps -eF --no-heading --width 200 && ps -eLf && ps axjf && ps -e f && ps aux --sort=-etime
@@ -120,7 +120,7 @@ it.each([
   ],
   [
     'alpine',
-    `apk add --no-check-certificate --initdb --clean-protected --force-broken-world --wait 5 curl
+    `apk add --no-check-certificate --initdb --clean-protected --force-broken-world --wait 5 curl iproute2 net-tools
     nc -z -i 1 -p 4000 $(basename URL) 80
     ip -det link && ip -s -one -fam inet addr && arp -e`,
   ],

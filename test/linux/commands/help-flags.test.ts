@@ -4,7 +4,7 @@ import { createLab } from '../../nodes/containers/lab.ts';
 it("answers the originals' other spellings of --help, and leaves a child's --help to the child", async () => {
   const lab = createLab();
   const { id } = await lab.run({ image: 'alpine', command: ['sleep', '1000'] });
-  await lab.exec(id, ['apk', 'add', 'curl', 'openssl']);
+  await lab.exec(id, ['apk', 'add', 'curl', 'openssl', 'iproute2']);
   for (const [line, expected] of Object.entries({
     'curl -h': /^Usage: curl .*--max-time SECONDS/s,
     'openssl -help': /^Usage: openssl COMMAND.*s_client/s,

@@ -26,7 +26,7 @@ function setUp(platform = process.platform, additions: Record<string, string> = 
   fs.mkdirSync(folder);
   fs.writeFileSync(path.join(outside, 'secret'), 'secret');
   const added = new Map(Object.entries(additions).map(([name, file]) => [name, path.join(outside, file)]));
-  const files = mounted(new DirectVolume(openDirectFolder(folder, added, platform), 0, '/w'));
+  const files = mounted(new DirectVolume(openDirectFolder(folder, added, platform), { ownerId: 0, mountPath: '/w' }));
   return { outside, folder, files, real: (name: string) => path.join(folder, name) };
 }
 

@@ -102,6 +102,23 @@ describe('Restarts', () => {
     expect(lab.states('web')).toEqual({ c: 'running (2)' });
   });
 
+  it("follow a container's own rules and policy before the pod's", async () => {
+    const lab = await new Harness().start();
+    const restartPolicyRules = [{ action: 'Restart', exitCodes: { operator: 'In', values: [42] } }];
+    const containers = failing().containers.map((each) => ({ ...each, restartPolicy: 'Never', restartPolicyRules }));
+    await lab.bind('web', { containers });
+    const seen = [];
+    for (const exitCode of [42, 1]) {
+      lab.runtime.exit(lab.runtime.idOf('c'), exitCode);
+      await lab.settle();
+      seen.push([lab.pod('web').status?.phase, lab.states('web')['c']]);
+    }
+    expect(seen).toEqual([
+      ['Running', 'running (1)'],
+      ['Failed', expect.stringMatching(/^terminated 1 Error/)],
+    ]);
+  });
+
   it('follow the policy: Never fails the pod, OnFailure lets a success stand', async () => {
     const lab = await new Harness().start();
     await lab.bind('never', { restartPolicy: 'Never', ...failing('a') });

@@ -23,6 +23,26 @@ it('Compose lists, pushes, kills and removes what it has made', { ...needsGnuToo
   ]);
 });
 
+it('Compose refuses a key that it lacks, unless that only tunes', { ...needsGnuTools, timeout: 120_000 }, async () => {
+  const up = (keys: string, rest = ''): string =>
+    `echo '{services: {app: {image: alpine, ${keys}}}${rest}}' > compose.yaml; docker compose up -d; echo "[$?]"`;
+  await expectOutputs([
+    [up('shm_size: 1g, pid: host'), /services\.app: .* pid\. .*\[1\]/s],
+    [up('volumes: [data:/data]', ', volumes: {data: {driver_opts: {o: bind}}}'), /volumes\.data: .*driver_opts.*\[1\]/s],
+    [up('shm_size: 1g'), /ignores shm_size.*Started.*\[0\]/s],
+  ]);
+});
+
+it('a public registry takes a push only after a login', { ...needsGnuTools, timeout: 120_000 }, async () => {
+  const push = (host: string): string => `docker tag alpine ${host}/me/app; docker push ${host}/me/app; echo "[$?]"`;
+  await expectOutputs([
+    [`docker pull -q alpine; ${push('ghcr.io')}`, /unauthorized.*\[1\]/s],
+    [push('1.dkr.ecr.ap-northeast-2.amazonaws.com'), /no basic auth credentials.*\[1\]/s],
+    [push('registry.local:5000'), /digest: .*\[0\]/s],
+    [`docker login -u me -p any ghcr.io; ${push('ghcr.io')}`, /digest: .*\[0\]/s],
+  ]);
+});
+
 it('Compose warns once of a placeholder, and never by name alone', { ...needsGnuTools, timeout: 120_000 }, async () => {
   const up = 'docker compose up -d --build';
   const onceBeforeBuild = /^(?!(.*placeholder){2}).*db: [^\n]*placeholder.*Building/s;

@@ -105,6 +105,18 @@ it('tells advice about an object, which is no problem', async () => {
   });
 });
 
+it('notes what a real cluster may do otherwise, for manifests and for pods', async () => {
+  await kubectl('create', 'namespace', 'cloud');
+  await kubectl('run', 'web', '-n', 'cloud', '--image=nginx', '--overrides={"spec":{"hostPID":true}}');
+  await kubectl('create', 'ingress', 'web', '-n', 'cloud', '--rule=cloud.localhost/*=web:80');
+  await kubectl('wait', 'pod/web', '-n', 'cloud', '--for=condition=Ready');
+  await expect.poll(() => why('-n cloud'), { timeout: 30_000 }).toMatch(/Note: pod\/web\n.*hostPID/);
+  expect(await why('ingress/web -n cloud')).toMatch(/Note: ingress\/web\n.*ingressClassName/);
+  await kubectl('patch', 'ingress', 'web', '-n', 'cloud', '-p', '{"spec":{"ingressClassName":"nginx"}}');
+  expect(await why('ingress/web -n cloud')).not.toMatch(/ingressClassName|hostPID/);
+  await kubectl('delete', 'ingress/web', 'pod/web', '-n', 'cloud', '--now');
+});
+
 it('is started by the launcher, and speaks Korean', async () => {
   const variables = { HOME: home, DRYDOCK_LAB: home, DRYDOCK_KUBECONFIG: lab.kubeconfig, LANG: 'ko_KR.UTF-8' };
   const { stdout } = await promisify(execFile)(process.execPath, [program.cliPath, 'why', '-n', 'kube-public'], {

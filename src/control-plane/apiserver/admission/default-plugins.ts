@@ -16,7 +16,8 @@ import { persistentVolumeClaimResize } from './persistent-volume-claim-resize/pe
 import { podResize } from './pod-resize/pod-resize.ts';
 import { podSecurity, type PodSecurityConfiguration } from './pod-security/pod-security.ts';
 import { podTopologyLabels } from './pod-topology-labels/pod-topology-labels.ts';
-import { portability, type PortabilityRules } from './portability/portability.ts';
+import type { PortabilityRules } from '../../../kubernetes/portability/index.ts';
+import { portability } from './portability/portability.ts';
 import { priority } from './priority/priority.ts';
 import type { LimitedResource } from './resource-quota/check-request.ts';
 import { resourceQuota } from './resource-quota/resource-quota.ts';
@@ -36,7 +37,7 @@ export interface AdmissionConfiguration {
   readonly podTopologyLabels?: boolean;
   /** Resources that may be used only if a quota covers them. Default: none. */
   readonly limitedResources?: readonly LimitedResource[];
-  /** Warnings about what differs from a real cluster. Default: none. */
+  /** Finds what differs from a real cluster. Default: none. */
   readonly portability?: PortabilityRules;
 }
 

@@ -59,10 +59,8 @@ export class IngressEvents {
       this.loop.queue.addAfter('', warnAtMs - nowMs);
       return { text, isServed, warnAtMs };
     }
-    for (const [sentence, warning] of problems) {
-      const reason = warning.topic === 'portability' ? 'LabDifference' : 'NotServed';
-      recorder.event(reference, 'Warning', reason, sentence, ingressWarningAnnotations(warning));
-    }
+    for (const [sentence, warning] of problems)
+      recorder.event(reference, 'Warning', 'NotServed', sentence, ingressWarningAnnotations(warning));
     return { text, isServed, warnAtMs: undefined };
   }
 }

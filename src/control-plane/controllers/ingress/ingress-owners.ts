@@ -1,14 +1,19 @@
 import { handovers, serverText } from '../../../base/index.ts';
-import { type Ingress, ingressClasses, namespaces, type Service, services } from '../../../kubernetes/api/index.ts';
+import {
+  builtInIngressClass as ownClass,
+  type Ingress,
+  ingressClasses,
+  ingressClassNameOf,
+  isBuiltInIngressClass,
+  namespaces,
+  type Service,
+  services,
+} from '../../../kubernetes/api/index.ts';
 import type { ControlLoop } from '../shared/control-loop.ts';
 import { flagOf, type Installation, type Installations, watchInstallations } from '../shared/installations.ts';
 import { findEntrance } from './ingress-nginx/entrance.ts';
-import { classNameOf, type Flag, flagDefaults, selectsIngress } from './ingress-nginx/selection.ts';
+import { type Flag, flagDefaults, selectsIngress } from './ingress-nginx/selection.ts';
 import { collectMs } from './nginx-objects.ts';
-
-/** Most manifests of courses ask for the class nginx, or for none. */
-const ownClass = 'nginx';
-const ownControllers = ['lab.drydock.dev/ingress', 'k8s.io/ingress-nginx'];
 
 const flagsOf =
   (installation: Installation) =>
@@ -42,16 +47,15 @@ export class IngressOwners {
 
   /** True if the built-in controller serves the Ingress. */
   isBuiltIn(ingress: Ingress): boolean {
-    const name = classNameOf(ingress) ?? ownClass;
+    const name = ingressClassNameOf(ingress) ?? ownClass;
     if (this.installationOf(ingress) || (name === ownClass && this.successor(ingress.metadata.namespace))) return false;
-    const controller = this.controllerOf(name);
-    return controller === undefined ? name === ownClass : ownControllers.includes(controller);
+    return isBuiltInIngressClass(name, this.controllerOf(name));
   }
 
   /** For an Ingress that is not the built-in controller's. If its class exists, another controller may serve it. */
   classProblems(ingress: Ingress): readonly string[] {
     if (this.installationOf(ingress) !== undefined) return [];
-    const name = classNameOf(ingress);
+    const name = ingressClassNameOf(ingress);
     if (name === undefined && this.successor(ingress.metadata.namespace) !== undefined)
       return [
         serverText(

@@ -2,7 +2,6 @@ import { literally, serverText } from '../../../base/index.ts';
 import type { Ingress } from '../../../kubernetes/api/index.ts';
 import { hasTls, type IngressPlan, planIngress, refusedPlan } from './ingress-routes.ts';
 import { portVariable } from './nginx-config.ts';
-import { portabilityWarnings } from './portability.ts';
 import type { References } from './references.ts';
 import {
   bytesOfRoutes,
@@ -30,7 +29,6 @@ export function planSite(
   references: References,
 ): { readonly site: Site; readonly plans: readonly IngressPlan[] } {
   let freeBytes = configBytesMax - 10_000;
-  const owners = new Map<string, string>();
   const plans = ingresses.map((ingress) => {
     const plan = planIngress(ingress, references);
     const routeBytes = bytesOfRoutes([...plan.routes, ...plan.fallbacks]) * (isCanary(plan) ? 8 : 1);
@@ -38,8 +36,6 @@ export function planSite(
       routeBytes + 1000 * (plan.tlsHosts.size + plan.bareHosts.length) + [...plan.files.values()].join().length;
     if (bytes > freeBytes) return refusedPlan(ingress, noRoom);
     freeBytes -= bytes;
-    if (routeBytes > 0)
-      for (const warning of portabilityWarnings(ingress, owners)) plan.problems.set(warning, { topic: 'portability' });
     return plan;
   });
   const main = plans.filter((plan) => !isCanary(plan));

@@ -29,6 +29,12 @@ export function ask(make: (id: number) => ChildMessage): Promise<Answer> {
   });
 }
 
+/** Says if a request that has no answer yet keeps the program running. */
+export function hold(id: number, isHeld: boolean): void {
+  const resolve = waiting.get(id);
+  if (resolve !== undefined) setReferenced(resolve, isHeld);
+}
+
 /** Gives an answer to the function that has asked. */
 export function settle(answer: Answer): void {
   const resolve = waiting.get(answer.id);

@@ -1,13 +1,12 @@
-import { Readable } from 'node:stream';
+import type { Readable } from 'node:stream';
 import type { StartMessage } from '../../../images/nodejs/node-messages.ts';
+import { createStandardInput } from '../../../images/nodejs/standard-input.ts';
 import { constants } from '../../../platform/browser/node/os.ts';
 import { process } from '../../../platform/browser/node/process.ts';
-import { inputStream } from '../processes/worker-messages.ts';
-import { closeChannel, post, tell } from './channel.ts';
+import { ask, closeChannel, hold, post, tell } from './channel.ts';
 import { exit, refuse } from './end.ts';
 import { refuseMethods } from './lacking-methods.ts';
 import { createConsole, createOutputStream } from './output.ts';
-import { openStream } from './streams.ts';
 import { estimateUsage } from './usage.ts';
 
 const reportedVariablesMax = 256;
@@ -61,25 +60,19 @@ function createEnvironment({ hostname, environment }: StartMessage): object {
   return Object.setPrototypeOf({ HOSTNAME: hostname, ...environment }, new Proxy({}, { get }));
 }
 
-/** Standard input keeps the program alive only while the program reads it. */
 function createInput(isTerminal: boolean): Readable {
-  const source = openStream(inputStream);
-  const input: Readable = new Readable({
-    read() {
-      source.read().then(
-        (bytes) => process.nextTick(() => input.push(bytes ?? null)),
-        (error: Error) => input.destroy(error),
-      );
+  const input = createStandardInput({
+    ask(make, onAnswer) {
+      let request = 0;
+      // Inside a promise, the error of a listener would count as a rejection.
+      void ask((id) => make((request = id))).then((answer) => process.nextTick(onAnswer, answer));
+      return request;
     },
-    destroy(error, done) {
-      source.close(false);
-      done(error);
-    },
+    hold,
+    tell,
   });
-  const ref = () => source.setRef?.(true);
-  const unref = () => source.setRef?.(false);
   const terminal = { isTTY: true, setRawMode: () => refuse('process.stdin.setRawMode') };
-  return Object.assign(input.on('resume', ref).on('pause', unref), { fd: 0, ref, unref }, isTerminal && terminal);
+  return Object.assign(input, isTerminal && terminal);
 }
 
 /** The runtime kills a program that does not handle a signal. So that also works in an endless loop. */

@@ -28,11 +28,10 @@ const notLoadedText = serverText("drydock: The browser could not load the lab's 
  * if the program handles the signal, and otherwise kills it, also in an endless loop.
  */
 export function startWorkerChild(worker: WebWorker, { entryPath, listCode, onMessage }: WorkerSpec): ChildProcess {
-  const stdin = createBytePipe();
   const outputs = { 1: new WorkerOutput(), 2: new WorkerOutput() };
   const [calls, ownCalls] = createDuplexPair();
   const post = (message: ToWorker) => worker.postMessage(message);
-  const streams = new WorkerStreams(stdin.reader, post, onMessage);
+  const streams = new WorkerStreams(post, onMessage);
   const exit = createDeferred<ProcessExit>();
   let noticed: Promise<unknown> = Promise.resolve();
   let isOver = false;
@@ -73,7 +72,7 @@ export function startWorkerChild(worker: WebWorker, { entryPath, listCode, onMes
     pid: 0,
     entryPath,
     measureRuntime: () => () => undefined,
-    stdin: stdin.writer,
+    stdin: createBytePipe().writer, // the Worker asks the runtime for its input
     stdout: outputs[1],
     stderr: outputs[2],
     calls,

@@ -1,9 +1,6 @@
 import type { ChildMessage, HostMessage } from '../../../images/nodejs/node-messages.ts';
 import type { ProgramFile } from '../../../platform/index.ts';
 
-/** The stream that is the program's standard input. All others are connections. */
-export const inputStream = 0;
-
 /** The calls of `call-frames.ts` that a Worker makes. It can't wait for an answer, so they only inform the runtime. */
 export type Notice = readonly ['stat' | 'readSmall', path: string] | readonly ['handleSignal', string, boolean];
 

@@ -2,18 +2,18 @@ import net from 'node:net';
 import { type ByteReader, type ByteWriter, concatBytes, decodeText, startingWith } from '../../../base/index.ts';
 import { type ChildMessage, connectionHeadBytes } from '../../../images/nodejs/node-messages.ts';
 import { toByteReader, toByteWriter } from '../../../platform/real/index.ts';
-import { inputStream, type StreamRequest, type ToWorker } from './worker-messages.ts';
+import type { StreamRequest, ToWorker } from './worker-messages.ts';
 
 const host = '127.0.0.1';
 
 interface Stream {
   readonly reader: ByteReader;
-  readonly writer?: ByteWriter;
-  readonly socket?: net.Socket;
+  readonly writer: ByteWriter;
+  readonly socket: net.Socket;
 }
 
 /**
- * The standard input and the sockets of a Worker. The runtime expects a process on its loopback, which only the lab's
+ * The sockets of a Worker. The runtime expects a process on its loopback, which only the lab's
  * thread has. So the sockets are here, and the Worker asks for each read and write.
  */
 export class WorkerStreams {
@@ -26,8 +26,7 @@ export class WorkerStreams {
   /** Accepted connections count down, because the Worker's requests count up. */
   private lastAccepted = 0;
 
-  constructor(input: ByteReader, post: WorkerStreams['post'], toRuntime: WorkerStreams['toRuntime']) {
-    this.streams.set(inputStream, { reader: input });
+  constructor(post: WorkerStreams['post'], toRuntime: WorkerStreams['toRuntime']) {
     this.post = post;
     this.toRuntime = toRuntime;
   }
@@ -45,9 +44,9 @@ export class WorkerStreams {
       case 'read':
         return this.answer(request, this.streams.get(request.stream)?.reader.read());
       case 'write':
-        return this.answer(request, this.streams.get(request.stream)?.writer?.write(request.bytes));
+        return this.answer(request, this.streams.get(request.stream)?.writer.write(request.bytes));
       case 'end':
-        return this.streams.get(request.stream)?.writer?.end();
+        return this.streams.get(request.stream)?.writer.end();
       case 'close':
         return this.closeStream(request.stream, request.isReset);
     }
@@ -73,11 +72,10 @@ export class WorkerStreams {
   }
 
   private closeStream(stream: number, isReset: boolean): void {
-    const { reader, socket } = this.streams.get(stream) ?? {};
+    const socket = this.streams.get(stream)?.socket;
     this.streams.delete(stream);
-    if (socket === undefined) reader?.cancel();
-    else if (isReset) socket.resetAndDestroy();
-    else socket.destroySoon();
+    if (isReset) socket?.resetAndDestroy();
+    else socket?.destroySoon();
   }
 
   private serve(listener: number): void {

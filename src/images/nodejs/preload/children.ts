@@ -105,7 +105,7 @@ function start({ file, args, envPairs, cwd, stdio, detached }: Options) {
   };
   const bytes = Buffer.from(JSON.stringify(request));
   if (bytes.length > callBytesMax) throw fileError('E2BIG', 'spawn', file);
-  return call('spawn', cwd || '.', bytes);
+  return call('spawn', cwd || place.workingFolder, bytes);
 }
 
 /** A path that was made from `__dirname` begins with a folder of the machine, which the container does not have. */

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import { ask } from './channel.ts';
 import {
   type FileFunction,
   openHandle,
@@ -20,7 +21,7 @@ import { isInCodeFolder } from './place.ts';
  * with a callback and with a promise are made from it. Node.js's own streams use these functions.
  */
 export function patchFiles(): void {
-  const { openSync, read } = fs as unknown as Record<'openSync' | 'read', FileFunction>;
+  const openSync = fs.openSync as FileFunction;
   const functions = { ...contentFunctions, ...treeFunctions, opendir } as unknown as Record<string, FileFunction>;
   for (const [name, work] of Object.entries(functions)) {
     replace(fs, `${name}Sync`, work);
@@ -37,7 +38,11 @@ export function patchFiles(): void {
   const patched = { close: fs.close as FileFunction, read: fs.read as FileFunction };
   replace(fs, 'close', (descriptor, callback) => patched.close(descriptor, callback ?? (() => undefined)));
   // Waiting for input must not stop the program.
-  replace(fs, 'read', (...args) => (args[0] === 0 ? read : patched.read)(...args));
+  replace(fs, 'read', (...args) => {
+    const read = () => patched.read(...args);
+    if (args[0] === 0) ask((id) => ({ type: 'input', id, length: 0 }), read);
+    else read();
+  });
   // The loader of ES modules may have kept the original readFileSync. It calls this, and needs a real descriptor.
   replace(fs, 'openSync', (path, flags, mode) => {
     const isLoader = flags === 'r' && mode === 0o666 && isInCodeFolder(path);

@@ -3,8 +3,10 @@ import Module from 'node:module';
 import path from 'node:path';
 import urls from 'node:url';
 import { isPlatformPackage } from '../platform-packages.ts';
+import { unless } from './fs/call-runtime.ts';
 import { treeFunctions } from './fs/tree-functions.ts';
 import { inCodeFolder, isInCodeFolder, place } from './place.ts';
+import { withContainerPaths } from './stack-traces.ts';
 import { nativeAddonError } from './unsupported.ts';
 
 interface HiddenModule {
@@ -12,7 +14,7 @@ interface HiddenModule {
 }
 
 /** Matches import() with a path that may be absolute. */
-const unknownImport = /import\((?!['"][.\w@])/;
+export const unknownImport = /import\((?!['"][.\w@])/;
 const { pathToFileURL } = urls;
 const onDisk = { readFile: fs.readFileSync, realpath: fs.realpathSync.native };
 
@@ -49,11 +51,19 @@ export function findAbsoluteImports(): void {
     resolve(specifier, { importAttributes }, next) {
       const isImport = importAttributes !== undefined;
       if (isImport && path.sep !== '/' && /^(?:node:)?path$/.test(specifier)) return next('node:path/posix');
-      if (!isImport || !/^(?:\/|file:)/.test(specifier) || isInCodeFolder(specifier)) return next(specifier);
-      const url = new URL(specifier, 'file:///');
-      return next(pathToFileURL(inCodeFolder(url)).href + url.search);
+      if (!isImport) return next(specifier);
+      try {
+        return next(/^(?:\/|file:)/.test(specifier) ? inCopy(specifier) : specifier);
+      } catch (error) {
+        throw withContainerPaths(error);
+      }
     },
   });
+}
+
+function inCopy(address: string): string {
+  const url = new URL(address, 'file:///');
+  return isInCodeFolder(address) ? address : pathToFileURL(inCodeFolder(url)).href + url.search + url.hash;
 }
 
 /**
@@ -103,8 +113,8 @@ function withUncopiedMain(findPath: HiddenModule['_findPath']): HiddenModule['_f
 
 /** Finds a file that was written after the start, or has an unusual name. require() reads it through `fs`. */
 function findUncopied(request: string): string | false {
-  const found = ['', '.js', '.json', '/index.js']
-    .map((ending) => request + ending)
-    .find((file) => treeFunctions.stat(file, { throwIfNoEntry: false })?.isFile());
+  const files = ['', '.js', '.json', '/index.js'].map((ending) => request + ending);
+  const isFile = (file: string) => treeFunctions.stat(file, { throwIfNoEntry: false })?.isFile();
+  const found = unless(['EACCES'], () => files.find(isFile));
   return found !== undefined && inCodeFolder(treeFunctions.realpath(found));
 }

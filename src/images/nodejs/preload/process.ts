@@ -3,7 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import util from 'node:util';
 import type { StartMessage } from '../node-messages.ts';
-import { tell } from './channel.ts';
+import { createStandardInput } from '../standard-input.ts';
+import { ask, hold, tell } from './channel.ts';
 import { signalOther } from './children.ts';
 import { call, fileError } from './fs/call-runtime.ts';
 import { place } from './place.ts';
@@ -36,6 +37,10 @@ export function patchProcess(message: StartMessage): void {
   const values = { pid: message.pid, ppid: message.parentPid };
   for (const [name, value] of Object.entries(values)) Object.defineProperty(process, name, { value, enumerable: true });
 
+  let stdin: unknown;
+  const getInput = () => (stdin ??= createStandardInput({ ask, hold, tell }));
+  Object.defineProperty(process, 'stdin', { get: getInput, enumerable: true, configurable: true });
+
   const { uid, gid, groups } = message.user;
   const ids = { getuid: uid, geteuid: uid, getgid: gid, getegid: gid, getgroups: groups };
   for (const [name, value] of Object.entries(ids))
@@ -44,6 +49,7 @@ export function patchProcess(message: StartMessage): void {
   process.cwd = () => path.posix.normalize(place.workingFolder);
   process.chdir = (target) => {
     if (!fs.statSync(target).isDirectory()) throw fileError('ENOTDIR', 'chdir', target);
+    call('access', target, fs.constants.X_OK);
     place.workingFolder = call('realpath', target);
   };
   if (hidden.loadEnvFile !== undefined)

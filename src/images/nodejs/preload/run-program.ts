@@ -4,8 +4,8 @@ import vm from 'node:vm';
 import type { StartMessage } from '../node-messages.ts';
 import { builtIn } from './built-in.ts';
 import { tuneForScript } from './package-workarounds.ts';
-import { withSlashes } from './container-path.ts';
 import { findAbsoluteImports } from './find-modules.ts';
+import { mainPathOf, withShownResolve } from './module-paths.ts';
 import { inCodeFolder } from './place.ts';
 
 /** Runs the program that the command line names, like `node`. */
@@ -48,7 +48,7 @@ export function runProgram(message: StartMessage): void {
     return;
   }
   tuneForScript(main);
-  process.argv = [process.argv[0] as string, withSlashes(inCodeFolder(main)), ...args];
+  process.argv = [process.argv[0] as string, mainPathOf(main), ...args];
   (Module as unknown as { runMain(file: string): void }).runMain(inCodeFolder(main));
   findAbsoluteImports();
 }
@@ -56,7 +56,7 @@ export function runProgram(message: StartMessage): void {
 /** The prompt of `node`. The container's terminal edits the lines. */
 function runPrompt(): void {
   console.log(`Welcome to Node.js ${process.version}.\nType ".help" for more information.`);
-  const require = createRequire(inCodeFolder('[repl]'));
+  const require = withShownResolve(createRequire(inCodeFolder('[repl]')));
   builtIn('repl')
     .start({ terminal: false, useGlobal: true })
     .on('exit', () => process.exit());
@@ -65,8 +65,8 @@ function runPrompt(): void {
 
 function runText(code: string, prints: boolean, args: readonly string[]): void {
   process.argv = [process.argv[0] as string, ...args];
-  const require = createRequire(inCodeFolder('[eval]'));
-  Object.assign(globalThis, { require });
+  const require = withShownResolve(createRequire(inCodeFolder('[eval]')));
+  Object.assign(globalThis, { require, __dirname: '.', __filename: '[eval]' });
   for (const name of Module.builtinModules) {
     if (/^_|\//.test(name) || name in globalThis) continue;
     Object.defineProperty(globalThis, name, { get: () => require(name) as unknown, configurable: true });

@@ -5,7 +5,7 @@ import path from 'node:path';
 import urls from 'node:url';
 import { withSlashes } from './container-path.ts';
 import { findAbsoluteImports } from './find-modules.ts';
-import { inCodeFolder, place } from './place.ts';
+import { inCodeFolder, inContainer, place } from './place.ts';
 
 interface HiddenModule {
   _compile(content: string, file: string, ...more: unknown[]): unknown;
@@ -26,7 +26,7 @@ export function showLinux(): void {
 
 /** Gives the program `path.posix` as `path`. Node.js's loaders need Windows' own, and freeze it. */
 function usePosixPaths(): void {
-  // require.resolve() and import.meta.dirname still give paths of Windows.
+  // Before Node.js 22.15, require.resolve() and import.meta.dirname give paths of Windows.
   const shown = (arg: unknown) =>
     typeof arg === 'string' && arg.startsWith(place.codeFolder) ? withSlashes(arg) : arg;
   for (const [name, original] of Object.entries(path.posix))
@@ -69,6 +69,9 @@ function showModulesWithSlashes(): void {
   // Windows refuses a URL without a drive, so the URL borrows one.
   urls.fileURLToPath = (url) =>
     withSlashes(fileURLToPath(new URL(url).href.replace('file:///', 'file:///C:/'))).slice(3);
+  const { pathToFileURL } = urls;
+  if (Module.registerHooks !== undefined)
+    urls.pathToFileURL = (file) => pathToFileURL(inContainer(file), { windows: false });
   const { createRequire } = Module;
   Module.createRequire = (file) => createRequire(inCodeFolder(String(file).startsWith('file:') ? new URL(file) : file));
 }

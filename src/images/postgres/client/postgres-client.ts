@@ -8,6 +8,7 @@ import {
   numberAt,
   packMessage,
   rowValues,
+  socketGreeting,
   textsIn,
 } from './postgres-messages.ts';
 
@@ -18,6 +19,10 @@ export interface PostgresTarget {
   readonly database: string;
   /** Further fields of the startup message, such as `options`. */
   readonly parameters?: readonly (readonly [string, string])[];
+  /** The system's user, if the original would use the local socket. */
+  readonly socketUser?: string | undefined;
+  /** True if `sslmode` allows no connection without TLS. */
+  readonly needsTls?: boolean;
   readonly password: () => Promise<string | undefined>;
 }
 
@@ -56,6 +61,8 @@ export async function connectToPostgres(process: Process, target: PostgresTarget
   };
   try {
     const { user, database, parameters = [] } = target;
+    if (target.socketUser !== undefined) connection.write(socketGreeting(target.socketUser));
+    else if (target.needsTls) throw new PostgresError('server does not support SSL, but SSL was required');
     connection.write(packMessage('', 3 << 16, 'user', user, 'database', database, ...parameters.flat(), ''));
     for (let { type, body } = await next(); type !== 'Z'; { type, body } = await next()) {
       if (type === 'E') throw new PostgresError(`FATAL:  ${noticeFields(body).M}`);

@@ -18,6 +18,12 @@ export function packMessage(type: string, ...parts: readonly (string | number | 
   return concatBytes([encodeText(type), encode(body.reduce((sum, { length }) => sum + length, 4)), ...body]);
 }
 
+/** The code of `socketGreeting`, in the place of the protocol's version. */
+export const socketGreetingCode = 80_877_200;
+
+/** The lab has no Unix sockets. A client that would use one connects to the loopback address, and first sends this. */
+export const socketGreeting = (systemUser: string): Uint8Array => packMessage('', socketGreetingCode, systemUser);
+
 export const numberAt = (bytes: Uint8Array, at: number): number =>
   new DataView(bytes.buffer, bytes.byteOffset, bytes.length).getInt32(at);
 

@@ -61,16 +61,14 @@ export function readTarget(process: Process, given: GivenTarget, fixedDatabase?:
   const [urlUser, urlPassword] = url?.userInfo?.split(':').map(decodeURIComponent) ?? [];
   const pairs = readPairs(url === undefined ? named : undefined);
   for (const key of pairs.keys())
-    if (!/^(?:host|port|user|password|dbname|options|application_name)$/.test(key))
+    if (!/^(?:host|port|user|password|dbname|options|application_name|sslmode)$/.test(key))
       process.post(2, serverText('warning: {0} has no effect in this lab\n', key));
   const user =
     urlUser ?? pairs.get('user') ?? given.user ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
   let password = urlPassword ?? pairs.get('password') ?? process.variable('PGPASSWORD');
   let prompts = given.prompting?.always;
-  const host = (url?.host ?? pairs.get('host') ?? given.host ?? process.variable('PGHOST') ?? '/').replace(
-    /^\/.*/,
-    'localhost',
-  );
+  const place = url?.host ?? pairs.get('host') ?? given.host ?? process.variable('PGHOST') ?? '/';
+  const host = place.replace(/^\/.*/, 'localhost');
   const port =
     url !== undefined && url.port !== 80
       ? url.port
@@ -84,6 +82,10 @@ export function readTarget(process: Process, given: GivenTarget, fixedDatabase?:
   });
   return {
     parameters,
+    socketUser: place.startsWith('/') ? ownUserName(process) : undefined,
+    needsTls: /^(?:require|verify-)/.test(
+      query.get('sslmode') ?? pairs.get('sslmode') ?? process.variable('PGSSLMODE') ?? '',
+    ),
     host,
     port,
     user,

@@ -12,7 +12,7 @@ import {
   openOutput,
   writeTo,
 } from '../../../linux/lib/index.ts';
-import { MessageQueue, packMessage } from '../client/postgres-messages.ts';
+import { MessageQueue, packMessage, socketGreeting } from '../client/postgres-messages.ts';
 import { readPasswordFile } from '../client/password-file.ts';
 import { ownUserName } from '../client/psql-target.ts';
 import { type DumpEvent, type DumpStart, unpackEvent } from './engine-events.ts';
@@ -56,6 +56,7 @@ class DumpRun {
   private readonly process: Process;
   private readonly child: ChildProcess;
   private connection: Connection | undefined;
+  private usesSocket = false;
   private output: OpenFile | undefined;
 
   constructor(process: Process, child: ChildProcess) {
@@ -69,6 +70,7 @@ class DumpRun {
     const given = Object.fromEntries([...process.environment].filter(([name]) => name.startsWith('PG')));
     // The local socket is the loopback address here.
     const host = (given['PGHOST'] || '/').replace(/^\/.*/, 'localhost');
+    this.usesSocket = host !== given['PGHOST'] && !process.args.some((arg) => arg.includes('localhost'));
     const variables = { PGUSER: ownUserName(process), ...given, PGHOST: host };
     const passwords = given['PGPASSWORD'] ? '' : await readPasswordFile(process);
     const start: DumpStart = {
@@ -100,6 +102,7 @@ class DumpRun {
     if (event.type === 'connect') {
       this.connection?.close();
       this.connection = await connectTo(process, event.host, event.port);
+      if (this.usesSocket && event.host === 'localhost') this.connection.write(socketGreeting(ownUserName(process)));
     } else if (event.type === 'send') {
       if (this.connection === undefined)
         return serverText("the lab's PostgreSQL has no local socket. Use -h localhost");

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { MemoryFS, PGlite } from '@electric-sql/pglite';
+import { decodeText } from '../../../base/index.ts';
 import {
   MessageQueue,
   type PostgresMessage,
@@ -8,19 +9,30 @@ import {
   packMessage,
   rowValues,
 } from '../client/postgres-messages.ts';
-import { type Emit, postgresExtensions } from './engine-events.ts';
+import { sortAsGlibc } from './engine-collation.ts';
+import { type Emit, orderFile, postgresExtensions } from './engine-events.ts';
 import {
   type DataFiles,
   type MemoryFiles,
+  dataFolder,
   limitGrowth,
   readDataFiles,
   reportChanges,
   writeDataFiles,
 } from './engine-files.ts';
-import { BackendInternals } from './engine-internals.ts';
+import { BackendInternals, type WasmModule } from './engine-internals.ts';
 import type { RoomGuard } from './engine-room.ts';
+import { StatementTimer, type WasmImports } from './engine-timer.ts';
 
-const settings = [
+// The backend reads none of the user's files, since it would end at a setting such as shared_buffers=2GB.
+const configFile = '/pglite/postgresql.conf';
+const hbaFile = '/pglite/pg_hba.conf';
+const alteredFile = '/postgresql.auto.conf';
+
+const ownSettings = [
+  `config_file=${configFile}`,
+  `hba_file=${hbaFile}`,
+  'default_text_search_config=pg_catalog.english',
   'shared_buffers=2MB',
   'min_wal_size=2MB',
   'max_wal_size=4MB',
@@ -45,16 +57,43 @@ export class SqlError extends Error {
   }
 }
 
+interface BackendOptions {
+  readonly guard?: RoomGuard;
+  /** Further settings, as NAME=VALUE. They must be valid. */
+  readonly settings?: readonly string[];
+}
+
 export type Backend = Awaited<ReturnType<typeof openBackend>>;
 
 /** Starts PostgreSQL with its one session, which belongs to one database. */
-export async function openBackend(files: DataFiles, database: string, emit: Emit, guard?: RoomGuard) {
+export async function openBackend(
+  files: DataFiles,
+  database: string,
+  emit: Emit,
+  { guard, settings = [] }: BackendOptions = {},
+) {
   for (const path of files.keys())
     if (temporaryTableFile.test(path) && files.delete(path)) emit({ type: 'remove', path });
   let closed: DataFiles = new Map();
+  const hasGlibcOrder = decodeText(files.get(orderFile) ?? new Uint8Array(0)).trim() === 'glibc';
+  const hiddenFiles = files.has(alteredFile) ? [dataFolder + alteredFile] : [];
+  const timer = new StatementTimer();
   class Files extends MemoryFS {
+    override async init(...args: Parameters<MemoryFS['init']>) {
+      const { emscriptenOpts } = await super.init(...args);
+      const { instantiateWasm } = emscriptenOpts;
+      emscriptenOpts.instantiateWasm = (imports: WasmImports, done: unknown) => {
+        timer.intercept(imports);
+        return instantiateWasm?.(imports, done);
+      };
+      return { emscriptenOpts };
+    }
     override async initialSyncFs() {
-      writeDataFiles(this.pg?.Module.FS as MemoryFiles, files);
+      const memory = this.pg?.Module.FS as MemoryFiles;
+      writeDataFiles(memory, files);
+      memory.writeFile(configFile, '');
+      memory.writeFile(hbaFile, 'local all all trust');
+      for (const path of hiddenFiles) memory.chmod(path, 0);
       reportChanges(this.pg?.Module.FS as MemoryFiles, emit);
       if (guard !== undefined)
         limitGrowth(this.pg?.Module.FS as MemoryFiles, (path, length) => guard.allows(path, length));
@@ -66,19 +105,28 @@ export async function openBackend(files: DataFiles, database: string, emit: Emit
   const pglite = await PGlite.create({
     fs: new Files(),
     database,
-    startParams: [...PGlite.defaultStartParams, ...settings.flatMap((setting) => ['-c', setting])],
+    startParams: [...PGlite.defaultStartParams, ...[...ownSettings, ...settings].flatMap((setting) => ['-c', setting])],
     extensions: Object.fromEntries(
       postgresExtensions.map((name) => [name, pathToFileURL(join(__dirname, `${name}.tar.gz`))]),
     ),
   });
+  const memory = pglite.Module.FS as MemoryFiles;
+  for (const path of hiddenFiles) memory.chmod(path, 0o600);
+  timer.attach(pglite.Module as unknown as WasmModule);
+  if (hasGlibcOrder) sortAsGlibc(pglite);
   pglite.handleExternalCmd = () => 0; // COPY … PROGRAM fails with an error. PGlite's own refusal breaks the session
   const stack = (pglite.Module as unknown as { ___stack_pointer: { value: number } }).___stack_pointer;
+  let queue = new MessageQueue();
+  const onRawData = (chunk: Uint8Array): void => {
+    queue.add(chunk.slice());
+    timer.check();
+  };
 
   /** Runs messages of a client, and returns the answers. */
   async function run(bytes: Uint8Array): Promise<PostgresMessage[]> {
-    const queue = new MessageQueue();
+    queue = new MessageQueue();
     const { value } = stack;
-    await pglite.execProtocolRawStream(bytes, { syncToFs: false, onRawData: (chunk) => queue.add(chunk.slice()) });
+    await pglite.execProtocolRawStream(bytes, { syncToFs: false, onRawData });
     stack.value = value; // PGlite loses some stack with each error, and would refuse everything after 1,700 of them
     const answers = [...queue].flatMap((answer) => guard?.restate(answer) ?? answer);
     const fatal = answers.find(({ type, body }) => type === 'E' && noticeFields(body).V !== 'ERROR');
@@ -92,7 +140,16 @@ export async function openBackend(files: DataFiles, database: string, emit: Emit
   const backend = {
     database,
     internals: new BackendInternals(pglite),
+    timer,
     run,
+    /** The notices that a call of `internals` causes. */
+    noticesOf(call: () => void): readonly ReturnType<typeof noticeFields>[] {
+      queue = new MessageQueue();
+      call();
+      return [...queue].filter(({ type }) => type === 'N').map(({ body }) => noticeFields(body));
+    },
+    /** Replaces the file that pg_hba_file_rules shows. */
+    writeHbaFile: (text: string) => memory.writeFile(hbaFile, text),
     /** Runs SQL of the lab itself. Throws its error. */
     async rows(sql: string): Promise<string[][]> {
       const answers = await run(packMessage('Q', sql));

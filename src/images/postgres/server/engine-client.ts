@@ -1,6 +1,7 @@
 import { MessageQueue, type PostgresMessage } from '../client/postgres-messages.ts';
 import type { SessionVariables } from './engine-internals.ts';
 import type { TransactionStart } from './engine-retry.ts';
+import type { Timeout } from './engine-timeouts.ts';
 
 /** The backend's own process has a lower number. */
 const pidMin = 100;
@@ -18,7 +19,13 @@ export class EngineClient {
   readonly locks = new Map<string, HeldLock>();
   /** isHeld: the client keeps the session, so others wait for it anyway. */
   readonly send: (bytes: Uint8Array, isHeld?: boolean) => void;
-  readonly needsPassword: boolean;
+  readonly ip: string;
+  /** True if pg_hba.conf does not apply. */
+  readonly isTrusted: boolean;
+  /** The system's user, if the client stands for one on the local socket. */
+  socketUser: string | undefined;
+  /** The method of its rule in pg_hba.conf. */
+  method = '';
   state: 'new' | 'password' | 'ready' = 'new';
   hasLeft = false;
   /** Its connection has ended. What it has in the backend is deleted as soon as no transaction is open. */
@@ -38,12 +45,23 @@ export class EngineClient {
     | undefined;
   /** A COPY FROM STDIN with its data so far. */
   copy: Uint8Array[] | undefined;
+  /** The timeout that the container counts, while the client is idle or waits for a lock. */
+  alarm: (Timeout & { readonly serial: number }) | undefined;
+  /** The timeout that has passed. */
+  expired: Timeout | undefined;
 
-  constructor(id: number, send: EngineClient['send'], needsPassword: boolean) {
+  constructor(id: number, send: EngineClient['send'], { ip, isTrusted }: Pick<EngineClient, 'ip' | 'isTrusted'>) {
     this.id = id;
     this.pid = pidMin + id;
     this.send = send;
-    this.needsPassword = needsPassword;
+    this.ip = ip;
+    this.isTrusted = isTrusted;
+  }
+
+  /** The time of an alarm is over. A client that has sent something meanwhile is no longer idle. */
+  ring(serial: number): void {
+    if (this.alarm?.serial === serial && (this.wait !== undefined || this.input.lengthBytes === 0))
+      this.expired = this.alarm;
   }
 }
 

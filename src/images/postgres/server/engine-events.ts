@@ -9,6 +9,57 @@ export interface FirstStart {
   readonly user: string;
   readonly password: string;
   readonly database: string;
+  readonly options: InitdbOptions;
+}
+
+/** What the image and its variables decide about a new data folder. */
+export interface InitdbOptions {
+  readonly collate: string;
+  readonly ctype: string;
+  /** How the image's C library sorts text in a locale other than C. */
+  readonly order: 'glibc' | 'bytes';
+  /** The first valid one counts. */
+  readonly timeZones: readonly string[];
+  /** Further settings for postgresql.conf, as NAME=VALUE. */
+  readonly settings: readonly string[];
+  /** The methods in pg_hba.conf. */
+  readonly methods: Readonly<Record<'local' | 'loopback' | 'others', string>>;
+  /** True if everybody may create tables in the schema public. */
+  readonly isPublicWritable: boolean;
+}
+
+/** Holds the `order` of a data folder. Its indexes depend on that, whichever image opens it. Without it: bytes. */
+export const orderFile = '/PG_IMAGE_ORDER';
+
+/** A parameter of the command line or of a file. Its name is in lower case. */
+export interface Setting {
+  readonly name: string;
+  readonly value: string;
+  readonly place?: { readonly path: string; readonly line: number };
+}
+
+export interface HbaFile {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** A server's settings, each name once. A new data folder has no pg_hba.conf yet. */
+export interface Configuration {
+  readonly settings: readonly Setting[];
+  readonly hbaFile: HbaFile | undefined;
+}
+
+/** Something wrong in a configuration. `text` is one line, and `report` is all that a failing start prints. */
+export interface Problem {
+  readonly text: string;
+  readonly report: string;
+}
+
+/** What the engine has found in a configuration. */
+export interface Findings {
+  readonly problems: readonly Problem[];
+  /** The settings that only tune. */
+  readonly ignored: readonly Setting[];
 }
 
 /** Paths begin with a slash, which stands for the data folder. */
@@ -33,10 +84,17 @@ export interface Room {
 export type EngineEvent =
   | ExitEvent
   | FileEvent
-  | { readonly type: 'start'; readonly first: FirstStart | undefined; readonly parameters: readonly string[] }
-  | { readonly type: 'ready' | 'stop' }
+  /** The child answers these two with `configured`. */
+  | { readonly type: 'start'; readonly first: FirstStart | undefined; readonly configuration: Configuration }
+  | { readonly type: 'configure'; readonly configuration: Configuration; readonly isReload: boolean }
+  | ({ readonly type: 'configured'; readonly isReload: boolean } & Findings)
+  /** `reload` is a call of pg_reload_conf. */
+  | { readonly type: 'reload' | 'stop' }
   | { readonly type: 'log'; readonly text: string }
-  | { readonly type: 'connect'; readonly id: number; readonly needsPassword: boolean }
+  /** isTrusted: pg_hba.conf does not apply. */
+  | { readonly type: 'connect'; readonly id: number; readonly ip: string; readonly isTrusted: boolean }
+  /** The container sends it back after that time, unless another one for this client replaces it. */
+  | { readonly type: 'alarm'; readonly id: number; readonly serial: number; readonly afterMs: number }
   /** isPaced: the next event waits until the client has room for more. Only the container sends `room`. */
   | { readonly type: 'data' | 'close'; readonly id: number; readonly isPaced?: boolean; readonly room?: Room }
   /** A client has begun a transaction. Without an id: it has ended. */

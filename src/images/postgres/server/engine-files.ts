@@ -15,7 +15,8 @@ export interface MemoryFiles {
   isDir(mode: number): boolean;
   readdir(path: string): string[];
   readFile(path: string): Uint8Array;
-  writeFile(path: string, bytes: Uint8Array, options: { canOwn: true }): void;
+  writeFile(path: string, bytes: Uint8Array | string, options?: { canOwn: true }): void;
+  chmod(path: string, mode: number): void;
   mkdirTree(path: string, mode: number): void;
   cwd(): string;
   mknod(path: string): MemoryNode;
@@ -34,7 +35,7 @@ export interface MemoryFiles {
   rmdir(path: string): void;
 }
 
-const dataFolder = '/pglite/data';
+export const dataFolder = '/pglite/data';
 /** Emscripten's number for ENOSPC. */
 const noSpace = 51;
 

@@ -17,14 +17,18 @@ type FunctionName =
   | '_errfinish'
   | '_GetConfigOption'
   | '_SetConfigOption'
+  | '_set_config_option'
+  | '_ProcessInterrupts'
   | '_StartTransactionCommand'
   | '_CommitTransactionCommand'
   | '_RegisterXactCallback'
   | '_DirectFunctionCall2Coll';
 
-interface WasmModule extends Readonly<Record<FunctionName, (...args: number[]) => number>> {
+/** The part of PGlite's Emscripten module that is used here. */
+export interface WasmModule extends Readonly<Record<FunctionName, (...args: number[]) => number>> {
   readonly HEAPU8: Uint8Array;
   readonly HEAPU32: Uint32Array;
+  readonly _MyLatch: number;
   readonly _MyProc: number;
   readonly _MyProcPid: number;
   readonly _InterruptPending: number;
@@ -157,6 +161,49 @@ export class BackendInternals {
       this.withText(name, (text) => this.wasm._SetConfigOption(text, 0, layouts.bySuperuser, layouts.bySession));
     }
     this.wasm._CommitTransactionCommand();
+  }
+
+  /** Sets a value as the server's command line does. Returns false, after a warning, if PostgreSQL refuses it. */
+  setForServer(name: string, value: string): boolean {
+    const { byPostmaster, asArgument, warningLevel } = layouts;
+    const result = this.withText(name, (setting) =>
+      this.withText(value, (text) =>
+        this.wasm._set_config_option(setting, text, byPostmaster, asArgument, 0, 1, warningLevel, 0),
+      ),
+    );
+    return result !== 0;
+  }
+
+  /** Cuts a setting off from its variable in C. PostgreSQL then checks and shows a new value, but goes on as before. */
+  detachSetting(name: string): void {
+    const record = this.withText(name, (text) =>
+      this.withMemory(Uint32Array.of(text), (key) => {
+        const entry = this.wasm._hash_search(this.read(addresses.guc_hashtab), key, 0, 0);
+        return entry === 0 ? 0 : this.read(entry + 4);
+      }),
+    );
+    if (record === 0) return;
+    const type = this.read(record + layouts.settingType);
+    const checkHook = layouts.settingCheckHook[type] ?? 0;
+    const copy = this.wasm._malloc(8);
+    const variable = this.read(record + layouts.settingVariable);
+    this.wasm.HEAPU8.copyWithin(copy, variable, variable + 8);
+    this.write(record + layouts.settingVariable, copy);
+
+    // PostgreSQL would free the strings that the old variable still uses. Other types' checks are about this build.
+    const { stringResetValue, stringResetExtra, settingExtra, settingSource, settingResetSource } = layouts;
+    const assignHook = checkHook + 4;
+    const showHook = checkHook + 8;
+    const ofType =
+      type === layouts.stringType ? [stringResetValue, stringResetExtra, settingExtra, showHook] : [checkHook];
+    for (const offset of [...ofType, assignHook]) this.write(record + offset, 0);
+    if (type === layouts.stringType) this.write(copy, 0);
+    // PostgreSQL ignores a source of lower rank.
+    for (const offset of [settingSource, settingResetSource])
+      this.write(record + offset, Math.min(this.read(record + offset), layouts.asArgument));
+    // The original has 64 bits, and allows sizes of 2 GB and more.
+    if (type === layouts.integerType && this.read(record + layouts.integerMax) === layouts.kilobytesMax)
+      this.write(record + layouts.integerMax, 2 ** 31 - 1);
   }
 
   /** Allows SET SESSION AUTHORIZATION again. */

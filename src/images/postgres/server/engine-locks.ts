@@ -44,12 +44,12 @@ export function lockFunctions(host: LockHost, internals: BackendInternals): Map<
   };
   const wait = (client: EngineClient, lock: AdvisoryLock): never => {
     if (waitsForItself(client, lock, host)) internals.raise('40P01', 'deadlock detected');
-    // The engine has no timers, so it could not end the wait.
-    if (internals.setting('lock_timeout') === '0') host.onConflict(lock);
+    if (client.expired !== undefined) internals.raise(client.expired.code, client.expired.text);
+    host.onConflict(lock);
     return internals.raise(
       '55P03',
       serverText(
-        'another client has this advisory lock. In this lab, only the first statement of a transaction can wait for it, and only without lock_timeout',
+        'another client has this advisory lock. In this lab, only the first statement of a transaction can wait for it',
       ),
     );
   };

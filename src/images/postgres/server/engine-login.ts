@@ -1,8 +1,9 @@
-import { createHmac, pbkdf2Sync } from 'node:crypto';
+import { createHash, createHmac, pbkdf2Sync } from 'node:crypto';
 import { serverText } from '../../../base/index.ts';
-import { numberAt, packMessage, textsIn } from '../client/postgres-messages.ts';
+import { numberAt, packMessage, socketGreetingCode, textsIn } from '../client/postgres-messages.ts';
 import type { Backend } from './engine-backend.ts';
 import type { EngineClient, Settings } from './engine-client.ts';
+import { type HbaRule, methodFor } from './engine-hba.ts';
 
 const startupWordsMax = 10_000;
 /** The fields of a startup message that are no settings. */
@@ -21,26 +22,61 @@ export class FatalError extends Error {
 
 export type Accounts = Awaited<ReturnType<typeof readAccounts>>;
 
+/** What decides about a login. */
+interface Gate extends Accounts {
+  readonly rules: readonly HbaRule[];
+  readonly clients: readonly EngineClient[];
+}
+
+/** A role that may log in. */
+interface Role {
+  /** Empty if it has none, or if it has expired. */
+  readonly password: string;
+  readonly isSuperuser: boolean;
+  /** -1 means no limit. */
+  readonly connectionsMax: number;
+  /** Itself, and the roles of which it is a member. */
+  readonly memberships: readonly string[];
+  /** The databases to which it may connect. */
+  readonly databases: readonly string[];
+}
+
+const rolesQuery = `select rolname, json_build_object(
+    'password', case when rolvaliduntil < now() then '' else coalesce(rolpassword, '') end,
+    'isSuperuser', rolsuper,
+    'connectionsMax', rolconnlimit,
+    'memberships', array(with recursive member_of (id) as
+        (select own.oid union select roleid from pg_auth_members, member_of where member = id)
+      select pg_get_userbyid(id) from member_of),
+    'databases', array(select datname from pg_database where has_database_privilege(own.oid, oid, 'connect')))
+  from pg_authid own where rolcanlogin`;
+
 /** What a login needs. It is kept, so that clients can log in while another one has the session. */
 export async function readAccounts(backend: Backend) {
   const pairs = async (sql: string) => new Map((await backend.rows(sql)) as [string, string][]);
+  const roles = await backend.rows(rolesQuery);
   return {
-    passwords: await pairs('select rolname, rolpassword from pg_authid where rolcanlogin'),
-    databases: await pairs('select datname, oid from pg_database where datallowconn'),
+    roles: new Map(roles.map(([name = '', json = '']) => [name, JSON.parse(json) as Role])),
+    clientsMax: Number(backend.internals.setting('max_connections')),
+    reservedCount: Number(backend.internals.setting('superuser_reserved_connections')),
+    /** Each with its limit of connections. */
+    databases: await pairs('select datname, datconnlimit from pg_database where datallowconn'),
     status: await pairs(`select name, current_setting(name) from unnest('{server_version, server_encoding,
       client_encoding, DateStyle, TimeZone, integer_datetimes, standard_conforming_strings}'::text[]) name`),
   };
 }
 
 /** Handles the messages that a client sends before it is ready. Throws FatalError. */
-export function logIn(client: EngineClient, accounts: Accounts): void {
+export function logIn(client: EngineClient, gate: Gate): void {
   while (client.state !== 'ready') {
     const body = client.input.take(client.state === 'new' ? 0 : 1)?.body;
     if (body === undefined) return;
     if (client.state === 'password') {
-      if (!isPassword(textsIn(body)[0] ?? '', accounts.passwords.get(client.user) ?? ''))
+      if (!isPassword(client, textsIn(body)[0] ?? '', gate.roles.get(client.user)?.password ?? ''))
         throw new FatalError('28P01', `password authentication failed for user "${client.user}"`);
-      welcome(client, accounts);
+      welcome(client, gate);
+    } else if (numberAt(body, 0) === socketGreetingCode) {
+      if (client.ip.startsWith('127.')) client.socketUser = textsIn(body.subarray(4))[0];
     } else if ([80877103, 80877104].includes(numberAt(body, 0)))
       client.send(Buffer.from('N')); // no TLS and no GSS
     else {
@@ -57,10 +93,55 @@ export function logIn(client: EngineClient, accounts: Accounts): void {
       client.database = given.get('database') || client.user;
       client.parameters = readParameters(given);
       client.state = 'password';
-      if (client.needsPassword) client.send(packMessage('R', 3));
-      else welcome(client, accounts);
+      if (othersOf(client, gate).length >= gate.clientsMax)
+        throw new FatalError('53300', 'sorry, too many clients already');
+      client.method = client.isTrusted ? 'trust' : chooseMethod(client, gate);
+      if (client.method === 'trust' || client.method === 'peer') welcome(client, gate);
+      else client.send(packMessage('R', 3));
     }
   }
+}
+
+/** Throws FatalError unless pg_hba.conf admits the client, or asks for its password. PostgreSQL: ClientAuthentication. */
+function chooseMethod({ ip, socketUser, user, database }: EngineClient, { rules, roles }: Gate): string {
+  const isLocal = socketUser !== undefined;
+  const applicant = { ip: isLocal ? undefined : ip, user, database, roles: roles.get(user)?.memberships ?? [] };
+  const method = methodFor(rules, applicant);
+  const who = `host "${isLocal ? '[local]' : ip}", user "${user}", database "${database}", no encryption`;
+  if (method === undefined) throw new FatalError('28000', `no pg_hba.conf entry for ${who}`);
+  if (method === 'reject') throw new FatalError('28000', `pg_hba.conf rejects connection for ${who}`);
+  // No container runs an ident server.
+  if (method === 'ident') throw new FatalError('28000', `Ident authentication failed for user "${user}"`);
+  if (method === 'peer' && socketUser !== user)
+    throw new FatalError('28000', `Peer authentication failed for user "${user}"`);
+  return method;
+}
+
+const othersOf = (client: EngineClient, { clients }: Gate): readonly EngineClient[] =>
+  clients.filter((other) => other !== client && other.state === 'ready' && !other.isClosed);
+
+/** Throws FatalError if a limit or a privilege keeps a client out. PostgreSQL: InitPostgres. */
+function checkAdmission(client: EngineClient, role: Role, gate: Gate): void {
+  const { user, database } = client;
+  const others = othersOf(client, gate);
+  const isReached = (max: number, counted: readonly EngineClient[]): boolean => max >= 0 && counted.length >= max;
+  if (
+    isReached(
+      role.connectionsMax,
+      others.filter((other) => other.user === user),
+    )
+  )
+    throw new FatalError('53300', `too many connections for role "${user}"`);
+  if (others.length >= gate.clientsMax - gate.reservedCount)
+    throw new FatalError('53300', 'remaining connection slots are reserved for roles with the SUPERUSER attribute');
+  if (!role.databases.includes(database)) throw new FatalError('42501', `permission denied for database "${database}"`);
+  if (
+    isReached(
+      Number(gate.databases.get(database)),
+      others.filter((other) => other.database === database),
+    )
+  )
+    throw new FatalError('53300', `too many connections for database "${database}"`);
 }
 
 /** The settings of a startup message. PostgreSQL: ProcessStartupPacket, process_startup_options. */
@@ -97,9 +178,12 @@ function* readOptions(options: string): Generator<readonly [string, string]> {
   }
 }
 
-function welcome(client: EngineClient, { passwords, databases, status }: Accounts): void {
-  if (!passwords.has(client.user)) throw new FatalError('28000', `role "${client.user}" does not exist`);
+function welcome(client: EngineClient, gate: Gate): void {
+  const { roles, databases, status } = gate;
+  const role = roles.get(client.user);
+  if (role === undefined) throw new FatalError('28000', `role "${client.user}" does not exist`);
   if (!databases.has(client.database)) throw new FatalError('3D000', `database "${client.database}" does not exist`);
+  if (!role.isSuperuser) checkAdmission(client, role, gate);
   client.state = 'ready';
   const facts = [...status].map((pair) => packMessage('S', ...pair));
   client.send(
@@ -108,7 +192,15 @@ function welcome(client: EngineClient, { passwords, databases, status }: Account
 }
 
 /** Compares a password with what PostgreSQL has stored. RFC 5802. */
-function isPassword(password: string, stored: string): boolean {
+function isPassword(client: EngineClient, password: string, stored: string): boolean {
+  if (stored.startsWith('md5'))
+    return (
+      client.method !== 'scram-sha-256' &&
+      stored.slice(3) ===
+        createHash('md5')
+          .update(password + client.user)
+          .digest('hex')
+    );
   const [method, rounds, salt = '', , serverKey] = stored.split(/[$:]/);
   if (method !== 'SCRAM-SHA-256') return false;
   const salted = pbkdf2Sync(password, Buffer.from(salt, 'base64'), Number(rounds), 32, 'sha256');

@@ -7,15 +7,17 @@ import {
   textsIn,
 } from '../client/postgres-messages.ts';
 import { copiesFromClient } from './copy-statement.ts';
-import { type Backend, openBackend, SqlError } from './engine-backend.ts';
+import { type Backend, SqlError } from './engine-backend.ts';
 import type { AdvisoryLock, EngineClient } from './engine-client.ts';
-import type { Emit, SpaceLimit } from './engine-events.ts';
+import type { Configuration, Emit, SpaceLimit } from './engine-events.ts';
 import type { Notification } from './engine-internals.ts';
 import { holdersOf, lockFunctions } from './engine-locks.ts';
 import { type Accounts, FatalError, logIn, readAccounts } from './engine-login.ts';
 import { TransactionStart } from './engine-retry.ts';
 import { type RoomGuard, spaceLimitText } from './engine-room.ts';
+import type { EngineSettings } from './engine-settings.ts';
 import { SessionSwitch } from './engine-state.ts';
+import { idleTimeout, lockTimeout, type Timeout, timeoutErrors } from './engine-timeouts.ts';
 
 /** PGlite can't wait for the data of a COPY. This ends one that would wait, and is ignored otherwise. */
 const noCopyData = packMessage('f', serverText('in this lab, COPY FROM STDIN must be a simple query of its own'));
@@ -54,6 +56,8 @@ interface Run {
   readonly notifications: Notification[];
   /** The advisory lock for which the statement has to wait. */
   conflict?: AdvisoryLock;
+  /** What ends that wait. */
+  timeout?: Timeout | undefined;
 }
 
 /** PGlite has one session. It is lent to one client at a time, which keeps it while its transaction is open. */
@@ -64,6 +68,10 @@ export class SharedSession {
   private readonly emit: Emit;
   private readonly guard: RoomGuard;
   private readonly superuser: string;
+  private readonly settings: EngineSettings;
+  /** The configuration that waits for the end of a transaction. */
+  private pending: { readonly configuration: Configuration; readonly isReload: boolean } | undefined;
+  private lastAlarm = 0;
   private accounts: Accounts | undefined;
   /** The client whose state the session has. */
   private user: EngineClient | undefined;
@@ -72,9 +80,10 @@ export class SharedSession {
   private running: Run | undefined;
   private reachedLimit: SpaceLimit | undefined;
 
-  constructor(backend: Backend, superuser: string, guard: RoomGuard, emit: Emit) {
+  constructor(backend: Backend, superuser: string, settings: EngineSettings, guard: RoomGuard, emit: Emit) {
     this.backend = backend;
     this.superuser = superuser;
+    this.settings = settings;
     this.guard = guard;
     this.emit = emit;
     this.switcher = this.attach(backend);
@@ -98,8 +107,16 @@ export class SharedSession {
         }
         again ||= isHeld && !this.isHeld;
       }
-      again ||= !this.isHeld && [...this.clients.values()].some((client) => client.wait && !this.holderFor(client));
+      again ||= !this.isHeld && [...this.clients.values()].some((client) => client.wait && this.canGoOn(client));
     }
+    await this.applyPending();
+  }
+
+  /** Applies a configuration, and reports the findings. It waits until no transaction is open. */
+  async configure(configuration: Configuration, isReload: boolean): Promise<void> {
+    // A start waits for its findings, so a reload must not take its place.
+    this.pending = { configuration, isReload: isReload && this.pending?.isReload !== false };
+    await this.applyPending();
   }
 
   /** Lets PostgreSQL reuse its log files. It has no process that would do so. Returns false if it can't be done now. */
@@ -139,6 +156,21 @@ export class SharedSession {
     return this.backend.close();
   }
 
+  private async applyPending(): Promise<void> {
+    if (this.pending === undefined || this.isHeld) return;
+    const { configuration, isReload } = this.pending;
+    this.pending = undefined;
+    await this.takeBack();
+    const findings = await this.settings.configure(this.backend, configuration, isReload);
+    if (this.settings.needsRestart) await this.restart(this.backend.database);
+    this.emit({ type: 'configured', isReload, ...findings });
+  }
+
+  private async restart(database: string): Promise<void> {
+    this.backend = await this.settings.open(await this.close(), database, this.emit, this.guard);
+    this.switcher = this.attach(this.backend);
+  }
+
   private attach(backend: Backend): SessionSwitch {
     const { internals } = backend;
     const functions = lockFunctions(
@@ -146,11 +178,15 @@ export class SharedSession {
         clients: this.clients,
         running: () => this.running?.client,
         onChange: () => this.start.end(),
-        onConflict: (conflict) => Object.assign(this.running ?? {}, { conflict }),
+        onConflict: (conflict) => Object.assign(this.running ?? {}, { conflict, timeout: lockTimeout(backend) }),
       },
       internals,
     );
     functions.set('pg_backend_pid', (call) => this.running?.client.pid ?? call.runOriginal());
+    functions.set('pg_reload_conf', () => {
+      this.emit({ type: 'reload' });
+      return 1;
+    });
     internals.replaceBuiltins(functions);
     internals.onCommit((notifications) => {
       if (this.running === undefined) return;
@@ -163,16 +199,18 @@ export class SharedSession {
   /** Returns false if the connection is over. */
   private async serve(client: EngineClient): Promise<boolean> {
     if (client.input.lengthBytes > 2 * postgresMessageBytesMax) throw new Error('too many messages are waiting');
+    if (client.expired !== undefined && client.wait === undefined)
+      throw new FatalError(client.expired.code, client.expired.text);
     if (client.state !== 'ready' && client.input.lengthBytes > 0) {
       if (this.accounts === undefined || !this.isHeld) {
         await this.takeBack();
         this.accounts = await readAccounts(this.backend);
       }
-      logIn(client, this.accounts);
+      logIn(client, { ...this.accounts, rules: this.settings.rules, clients: [...this.clients.values()] });
     }
     while (client.state === 'ready' && (!this.isHeld || this.user === client)) {
       if (client.wait !== undefined) {
-        const holder = this.holderFor(client);
+        const holder = client.expired === undefined ? this.holderFor(client) : undefined;
         this.emit({ type: 'lock', id: client.id, holder: holder?.id });
         if (holder !== undefined || client.hasLeft) break;
         await this.retry(client, client.wait);
@@ -188,6 +226,16 @@ export class SharedSession {
     return !client.hasLeft;
   }
 
+  private canGoOn(client: EngineClient): boolean {
+    return !client.isClosed && (client.expired !== undefined || this.holderFor(client) === undefined);
+  }
+
+  private setAlarm(client: EngineClient, timeout: Timeout | undefined): void {
+    const serial = ++this.lastAlarm;
+    client.alarm = timeout && { ...timeout, serial };
+    if (timeout !== undefined) this.emit({ type: 'alarm', id: client.id, serial, afterMs: timeout.afterMs });
+  }
+
   private holderFor(client: EngineClient): EngineClient | undefined {
     return client.wait && holdersOf(client.wait.lock, client, this)[0];
   }
@@ -199,6 +247,7 @@ export class SharedSession {
     if (start.unnamed !== undefined) client.statements.set('', start.unnamed);
     for (const answered of start.messages) await this.handle(client, answered, true);
     await this.handle(client, message);
+    client.expired = undefined;
   }
 
   private refuse(client: EngineClient, error: unknown): false {
@@ -212,6 +261,7 @@ export class SharedSession {
   private async handle(client: EngineClient, message: PostgresMessage, isAnswered = false): Promise<void> {
     const { type, body } = message;
     const bytes = packMessage(type, body);
+    client.alarm = undefined;
     if (!this.isHeld) this.start = new TransactionStart(client.statements.get(''));
     if (client.copy !== undefined) {
       if (ignoredDuringCopy.includes(type)) return;
@@ -240,13 +290,16 @@ export class SharedSession {
         if (isParsed(answers)) client.parsed.add(name);
       }
     }
-    const { answers, conflict } = await this.run(client, runningSql.includes(type) ? [bytes, noCopyData] : [bytes]);
+    const { answers, conflict, timeout } = await this.run(
+      client,
+      runningSql.includes(type) ? [bytes, noCopyData] : [bytes],
+    );
     const { start } = this;
     if (conflict !== undefined && start.canRetry(answers)) {
       this.isHeld = true;
       await this.takeBack();
       client.wait = { lock: conflict, start, message };
-      return;
+      return this.setAlarm(client, timeout);
     }
     start.add(message, answers);
     const fresh = isAnswered ? answers.filter((answer) => answer.type === 'E') : answers;
@@ -268,10 +321,16 @@ export class SharedSession {
     this.isHeld = true;
     this.running = run;
     guard.begin();
+    backend.timer.isOn = true;
     const answers = await backend.run(Buffer.concat(messages));
+    backend.timer.isOn = false;
     guard.end();
     this.running = undefined;
     backend.internals.isCancelled = false;
+    if (backend.timer.hasEndedTransaction) {
+      backend.timer.hasEndedTransaction = false;
+      throw new FatalError(timeoutErrors.transaction_timeout.code, timeoutErrors.transaction_timeout.text);
+    }
     for (const { channel, payload } of run.notifications)
       for (const other of this.clients.values())
         if (other !== client && other.database === client.database && other.saved?.channels.includes(channel))
@@ -291,7 +350,10 @@ export class SharedSession {
     const output: Uint8Array[] = [];
     for (const { type, body } of answers) {
       if (hidden.includes(type)) continue;
-      if (type === 'Z') this.isHeld = textsIn(body)[0] !== 'I';
+      if (type === 'Z') {
+        this.isHeld = textsIn(body)[0] !== 'I';
+        this.setAlarm(client, idleTimeout(this.backend, this.isHeld));
+      }
       if (type === 'E') output.push(this.explain(client, body));
       else if (type === 'A') output.push(packMessage(type, client.pid, body.subarray(4)));
       else output.push(packMessage(type, body));
@@ -343,8 +405,7 @@ export class SharedSession {
     if (client.database !== this.backend.database) {
       if (!(await readAccounts(this.backend)).databases.has(client.database))
         throw new FatalError('3D000', `database "${client.database}" does not exist`);
-      this.backend = await openBackend(await this.close(), client.database, this.emit, this.guard);
-      this.switcher = this.attach(this.backend);
+      await this.restart(client.database);
     }
     this.user = client;
     await this.switcher.enter(client);

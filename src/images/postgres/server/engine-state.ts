@@ -71,7 +71,7 @@ export class SessionSwitch {
     internals.variables = this.ownVariables;
     // PostgreSQL names a temporary schema after the backend, and would empty it for the next client.
     if (variables.myTempNamespace !== (client.saved?.variables?.myTempNamespace ?? 0))
-      await backend.rows(`update pg_namespace set nspname = replace(nspname, '_0', '_${client.pid}')
+      await backend.rows(`${asWriter} update pg_namespace set nspname = replace(nspname, '_0', '_${client.pid}')
         where nspname in ('pg_temp_0', 'pg_toast_temp_0')`);
     client.saved = { settings, channels: channels.slice(0, -1).flat(), randomState, variables };
     internals.showPid();
@@ -89,7 +89,9 @@ export class SessionSwitch {
     internals.variables = this.ownVariables;
     internals.freeVariables(variables);
     if (variables.myTempNamespace !== 0)
-      await backend.rows(`drop schema if exists pg_temp_${client.pid}, pg_toast_temp_${client.pid} cascade`);
+      await backend.rows(
+        `${asWriter} drop schema if exists pg_temp_${client.pid}, pg_toast_temp_${client.pid} cascade`,
+      );
   }
 
   /** True if a client that is not in the backend has temporary tables or other objects. */
@@ -127,6 +129,8 @@ export class SessionSwitch {
   }
 }
 
+/** The server's default may be read-only. */
+const asWriter = 'set transaction read write;';
 /** RESET ALL leaves these alone. */
 const identitySettings: readonly string[] = ['session_authorization', 'role'];
 /** Drivers read these from ParameterStatus messages. The welcome has only the server's values. */

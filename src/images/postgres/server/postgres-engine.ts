@@ -1,18 +1,15 @@
 // The child process that runs PostgreSQL.
-import { constants, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { constants } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
-import { brotliDecompressSync } from 'node:zlib';
 import { messageOf } from '../../../base/index.ts';
-import { sqlText } from '../client/postgres-client.ts';
-import { MessageQueue } from '../client/postgres-messages.ts';
 import { messagesOfParent, partBytes, reportExit, writeToParent } from './child-pipes.ts';
-import { type Backend, openBackend, sqlName } from './engine-backend.ts';
-import { type Emit, type FirstStart, packEvent, unpackEvent } from './engine-events.ts';
+import { type Emit, type EngineEvent, packEvent, unpackEvent } from './engine-events.ts';
 import { type DataFiles, collectDataFile, emitDataFiles } from './engine-files.ts';
 import { EngineClient } from './engine-client.ts';
+import { createDataFiles } from './engine-initdb.ts';
 import { diskLimit, logBytesMax, RoomGuard } from './engine-room.ts';
 import { SharedSession } from './engine-session.ts';
+import { EngineSettings } from './engine-settings.ts';
 
 /** A checkpoint follows after so many new files of the write-ahead log. Each has 1 MiB. */
 const logFilesMax = 4;
@@ -33,24 +30,17 @@ const emit: Emit = (event, bytes) => {
   writeToParent(packEvent(event, bytes));
 };
 
-/** Makes a data folder from the one that initdb made during the build. */
-async function initialize({ user, password, database }: FirstStart, parameters: readonly string[]): Promise<DataFiles> {
-  const empty: DataFiles = new Map();
-  for (const message of new MessageQueue().add(brotliDecompressSync(readFileSync(join(__dirname, 'empty-data.br')))))
-    collectDataFile(empty, ...unpackEvent(message));
-  const backend = await openBackend(empty, 'postgres', () => undefined);
-  await checkParameters(backend, parameters);
-  await backend.rows(`alter role postgres password ${sqlText(password)}`);
-  await backend.rows(`update pg_authid set rolname = ${sqlText(user)} where rolname = 'postgres'`); // initdb --username
-  if (database !== 'postgres') await backend.rows(`create database ${sqlName(database)} strategy file_copy`);
-  const files = await backend.close();
-  emitDataFiles(files, emit);
-  return files;
-}
+async function start(stored: DataFiles, { first, configuration }: EngineEvent & { type: 'start' }): Promise<void> {
+  const { files, problems } = first ? await createDataFiles(first, configuration) : { files: stored, problems: [] };
+  if (problems.length > 0) return emit({ type: 'configured', isReload: false, problems, ignored: [] });
+  if (first !== undefined) emitDataFiles(files, emit);
 
-/** Throws PostgreSQL's own error for a name that it does not know. */
-async function checkParameters(backend: Backend, names: readonly string[]): Promise<void> {
-  for (const name of names) await backend.rows(`select current_setting(${sqlText(name)})`);
+  const settings = new EngineSettings(configuration.settings);
+  const backend = await settings.open(files, first?.database ?? 'template1', emit, guard);
+  const [[superuser = '', version] = []] = await backend.rows('select current_user, version()');
+  session = new SharedSession(backend, superuser, settings, guard, emit);
+  emit({ type: 'log', text: `LOG:  starting ${version?.split(',')[0]}` });
+  await session.configure(configuration, false);
 }
 
 async function main(): Promise<void> {
@@ -58,26 +48,18 @@ async function main(): Promise<void> {
   for (const message of messagesOfParent()) {
     const [event, bytes] = unpackEvent(message);
     if (event.type === 'stop') break;
-    if (event.type === 'start') {
-      const { first, parameters } = event;
-      const backend = await openBackend(
-        first === undefined ? files : await initialize(first, parameters),
-        first?.database ?? 'template1',
-        emit,
-        guard,
-      );
-      await checkParameters(backend, parameters);
-      const [[superuser = '', version] = []] = await backend.rows('select current_user, version()');
-      session = new SharedSession(backend, superuser, guard, emit);
-      emit({ type: 'log', text: `LOG:  starting ${version?.split(',')[0]}` });
-      emit({ type: 'ready' });
+    if (event.type === 'start') await start(files, event);
+    else if (event.type === 'configure') await session?.configure(event.configuration, event.isReload);
+    else if (event.type === 'alarm') {
+      session?.clients.get(event.id)?.ring(event.serial);
+      await session?.work();
     } else if (event.type === 'connect') {
       const send = (answer: Uint8Array, isHeld = false) => {
         const isPaced = isHeld && answer.length > pacedBytesMin;
         for (let at = 0; at < answer.length; at += partBytes)
           emit({ type: 'data', id: event.id, isPaced }, answer.subarray(at, at + partBytes));
       };
-      session?.clients.set(event.id, new EngineClient(event.id, send, event.needsPassword));
+      session?.clients.set(event.id, new EngineClient(event.id, send, event));
     } else if (event.type === 'data' || event.type === 'close') {
       const client = session?.clients.get(event.id);
       if (client === undefined) continue;

@@ -1,4 +1,4 @@
-import { labFullCode, createDeferred, serverText } from '../../../base/index.ts';
+import { labFullCode, createDeferred, type Disposable, serverText } from '../../../base/index.ts';
 import type { ChildProcess, World } from '../../../platform/index.ts';
 import {
   acceptConnections,
@@ -8,36 +8,51 @@ import {
   formatCalendar,
   giveWay,
   reportStartFailure,
+  StartFailure,
 } from '../../../linux/lib/index.ts';
 import { handleStop } from '../../apps/stop-handlers.ts';
-import { type DatabaseTrouble, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
+import {
+  type DatabaseTrouble,
+  type FileSystemNode,
+  isSameNode,
+  type Process,
+  type Program,
+  Volume,
+} from '../../../linux/kernel/index.ts';
 import { MessageQueue, packMessage } from '../client/postgres-messages.ts';
 import type { ProcessFiles } from '../../nodejs/child-run.ts';
 import {
   type EngineEvent,
   type FileEvent,
+  type Findings,
   type FirstStart,
   type Room,
+  type Setting,
   eventsOfFile,
   packEvent,
   unpackEvent,
 } from './engine-events.ts';
-import { portOf, prepareServer, type ServerPlan, trustsAll } from './prepare-server.ts';
-import { listenAddresses } from './server-settings.ts';
+import { checkedConfiguration, prepareServer, type ServerPlan } from './prepare-server.ts';
+import { readConfiguration, refuseProblems, type ServerConfiguration } from './server-configuration.ts';
+import { listenAddresses, portOf, type Settings } from './server-settings.ts';
 import { standbyWarning } from './standby.ts';
 import { startChild } from './start-child.ts';
 import { DiskRoom } from './disk-room.ts';
 import { FolderSize } from './folder-size.ts';
 import { WaitWatch } from './wait-watch.ts';
-import { warnOfHbaRules } from './hba-file.ts';
 
 /** How many servers may run at once. Each needs about 250 MiB of the machine. */
 const postgresServersMax = 6;
 const postgresMemoryBytesMax = 1024 ** 3;
 const postgresClientsMax = 100;
+/** The settings that initdb writes, and that only tune. */
+const initdbTuning =
+  /^(?:autovacuum_worker_slots=16|dynamic_shared_memory_type=posix|log_file_mode=0640|log_timezone=.*|max_wal_size=64MB|min_wal_size=5MB|shared_buffers=128MB)$/;
+/** The size of a data folder on a bind mount. It must fit into the child's memory. */
+const boundFolderBytesMax = 256 * 1024 ** 2;
 
 /** The data folders that are in use. */
-const locked = new Set<object>();
+const locked = new Set<FileSystemNode>();
 
 /** `postgres`: PostgreSQL itself runs in a child process. Its connections and its files are the container's. */
 export function createPostgresProgram(world: World, processFiles: ProcessFiles | undefined): Program {
@@ -47,8 +62,8 @@ export function createPostgresProgram(world: World, processFiles: ProcessFiles |
     details: `Settings:
   -p PORT                      The port (default: 5432)
   -h ADDRESSES                 The addresses to listen on
-  -c NAME=VALUE, --NAME=VALUE  port, listen_addresses or config_file
-Other settings get a warning.`,
+  -c NAME=VALUE, --NAME=VALUE  A setting, such as timezone=Asia/Seoul
+The log names the settings that only tune, and have no effect.`,
     syntax: 'operands',
     helpFlags: '-?',
     flags: {
@@ -72,7 +87,7 @@ Other settings get a warning.`,
       files.makeFolders(`${data}/global`);
       files.writeFile(`${data}/postmaster.opts`, new Uint8Array(0)); // now the folder is no longer shared with the image
       const { node } = files.get(data);
-      if (locked.has(node))
+      if ([...locked].some((other) => isSameNode(other, node)))
         return process.complain(`FATAL:  lock file "postmaster.pid" already exists: another server uses "${data}"`);
       locked.add(node);
       process.system.spec.observer?.onDatabase({ engine: 'postgres', folder: data, role: 'store' });
@@ -81,7 +96,10 @@ Other settings get a warning.`,
       const spec = { file: 'postgres-engine.js', memoryBytesMax: postgresMemoryBytesMax };
       const child = await startChild(world, processFiles, process, spec);
       const run = new PostgresRun(process, child, data, new DiskRoom(world.disk.reserve));
-      return Promise.race([run.receive(), run.start(plan)]);
+      return Promise.race([
+        run.receive(),
+        run.start(plan).catch((error: unknown) => reportStartFailure(process, error)),
+      ]);
     },
   });
 }
@@ -90,7 +108,9 @@ class PostgresRun {
   private readonly process: Process;
   private readonly child: ChildProcess;
   private readonly data: string;
-  private readonly ready = createDeferred<void>();
+  private configured = createDeferred<Findings>();
+  private settings: Settings = new Map();
+  private readonly alarms = new Map<number, Disposable>();
   private readonly connections = new Map<number, Connection>();
   private readonly size = new FolderSize();
   private readonly diskRoom: DiskRoom;
@@ -112,12 +132,13 @@ class PostgresRun {
     this.waits = new WaitWatch(process.system.clock, (wait) => this.report({ ...this.trouble, wait }));
     process.onExit(() => {
       this.waits.dispose();
+      for (const alarm of this.alarms.values()) alarm.dispose();
       diskRoom.dispose();
       this.report({});
     });
   }
 
-  async start({ first, settings, parameters }: ServerPlan): Promise<number> {
+  async start({ first, configuration }: ServerPlan): Promise<number> {
     const { process } = this;
     this.hasDatabase = first === undefined;
     if (first === undefined) {
@@ -125,30 +146,26 @@ class PostgresRun {
       await this.sendFolder('');
     } else
       await process.print(`Creating the database "${first.database}" for the user "${first.user}" in ${this.data}\n`);
-    await this.send({ type: 'start', first, parameters });
-    await process.block(this.ready.promise);
+    let ignored = await this.configure(configuration, { type: 'start', first, configuration: configuration.forEngine });
     this.log(
       serverText('LOG:  in this lab all tags run this version, and an open transaction makes all other clients wait'),
     );
     for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => this.stop());
-    const code = first === undefined ? 0 : await this.runFirstScripts(first);
-    if (code !== 0) return code;
-    const port = portOf(process, settings);
-    for (const address of listenAddresses(settings)) {
+    process.handle('HUP', () => this.reload());
+    if (first !== undefined) {
+      // Only now does the folder have its postgresql.conf, and the scripts may change it.
+      await this.configure(checkedConfiguration(process, this.data));
+      const code = await this.runFirstScripts(first);
+      if (code !== 0) return code;
+      ignored = await this.configure(checkedConfiguration(process, this.data));
+    }
+    this.noteIgnored(ignored);
+    const port = portOf(process, this.settings);
+    for (const address of listenAddresses(this.settings)) {
       acceptConnections(process, { port, address }, (connection, ip) => this.serve(connection, ip));
       this.log(`LOG:  listening on IPv4 address "${address}", port ${port}`);
     }
     this.log('LOG:  database system is ready to accept connections');
-    for (const [, flag = ''] of process.args.join(' ').matchAll(/ (-c ?[\w.-]+|--[\w.-]+|-[a-zA-Z])/g))
-      if (!/^(?:-[ph]|(?:-c ?|--)(?:port|listen.addresses|config.file))$/.test(flag))
-        this.log(serverText('WARNING:  {0} has no effect in this lab', flag));
-    if (settings.has('config_file'))
-      this.log(
-        serverText(
-          'WARNING:  of config_file, only port and listen_addresses have an effect. On a real cluster this would apply all values, and refuse a wrong one',
-        ),
-      );
-    warnOfHbaRules(process, this.data);
     const warning = standbyWarning(process, this.data);
     if (warning !== undefined) this.log(warning);
     return process.exited;
@@ -188,6 +205,52 @@ class PostgresRun {
     return code;
   }
 
+  /** Has the engine check and apply a configuration, as at a start. Returns what only tunes. Throws StartFailure. */
+  private async configure(
+    { settings, forEngine, ignored }: ServerConfiguration,
+    event: EngineEvent = { type: 'configure', configuration: forEngine, isReload: false },
+  ): Promise<readonly Setting[]> {
+    this.settings = settings;
+    this.configured = createDeferred();
+    await this.send(event);
+    const findings = await this.process.block(this.configured.promise);
+    refuseProblems(this.process, this.data, findings.problems);
+    return [...ignored, ...findings.ignored];
+  }
+
+  private noteIgnored(settings: readonly Setting[]): void {
+    const names = settings.filter(({ name, value }) => !initdbTuning.test(`${name}=${value}`)).map(({ name }) => name);
+    if (names.length > 0)
+      this.log(
+        serverText(
+          'LOG:  these settings only tune the server or its log, and have no effect in this lab: {0}',
+          names.join(', '),
+        ),
+      );
+  }
+
+  private reload(): void {
+    this.log('LOG:  received SIGHUP, reloading configuration files');
+    try {
+      const { forEngine, problems } = readConfiguration(this.process, this.data);
+      for (const { text } of problems) this.log(`LOG:  ${text}`);
+      if (problems.length === 0) void this.send({ type: 'configure', configuration: forEngine, isReload: true });
+      else this.log('LOG:  configuration files contain errors; no changes were applied');
+    } catch (error) {
+      if (!(error instanceof StartFailure)) throw error;
+      this.log(error.message);
+    }
+  }
+
+  private setAlarm(event: EngineEvent & { type: 'alarm' }): void {
+    this.alarms.get(event.id)?.dispose();
+    if (this.connections.has(event.id))
+      this.alarms.set(
+        event.id,
+        this.process.system.clock.schedule(event.afterMs, () => void this.send(event)),
+      );
+  }
+
   private stop(): void {
     this.isStopping = true;
     this.wake();
@@ -204,10 +267,13 @@ class PostgresRun {
   }
 
   private handle(event: EngineEvent, bytes: Uint8Array): void {
-    if (event.type === 'ready') {
+    if (event.type === 'configured') {
       this.hasDatabase = true;
-      this.ready.resolve();
-    } else if (event.type === 'log') this.log(event.text);
+      if (event.isReload) for (const { text } of event.problems) this.log(`LOG:  ${text}`);
+      else this.configured.resolve(event);
+    } else if (event.type === 'reload') this.reload();
+    else if (event.type === 'alarm') this.setAlarm(event);
+    else if (event.type === 'log') this.log(event.text);
     else if (event.type === 'data') {
       this.connections.get(event.id)?.write(bytes);
       this.waits.answered(event.id);
@@ -229,7 +295,9 @@ class PostgresRun {
 
   private async room(): Promise<Room> {
     const writableBytes = await this.diskRoom.writableBytes(this.volume);
-    const { bytesMax, usedBytes, pool } = this.volume;
+    const { move, pool } = this.volume;
+    const { bytesMax, usedBytes } =
+      move === undefined ? this.volume : { bytesMax: boundFolderBytesMax, usedBytes: this.size.bytes };
     const ownBytes = bytesMax - usedBytes;
     const sharedBytes = pool === undefined ? Infinity : pool.bytesMax - pool.usedBytes;
     return {
@@ -266,7 +334,7 @@ class PostgresRun {
     const found = process.system.findExecutable(['/usr/local/bin/docker-init-scripts.sh'], undefined, '/');
     if ('error' in found) return 0;
     const listener = acceptConnections(process, { port: 0, address: '127.0.0.1' }, (connection) =>
-      this.serve(connection, '127.0.0.1'),
+      this.serve(connection, '127.0.0.1', true),
     );
     const added = {
       POSTGRES_USER: user,
@@ -282,14 +350,18 @@ class PostgresRun {
     return code;
   }
 
-  private async serve(connection: Connection, ip: string): Promise<void> {
-    if (this.connections.size >= postgresClientsMax)
-      return connection.write(packMessage('E', 'SFATAL', 'C53300', 'Msorry, too many clients already', ''));
-    warnOfHbaRules(this.process, this.data);
+  private async serve(connection: Connection, ip: string, isTrusted = false): Promise<void> {
+    if (this.connections.size >= postgresClientsMax) {
+      const allowsMore = Number(this.settings.get('max_connections')) > postgresClientsMax;
+      const limit = allowsMore
+        ? ` (${serverText("this lab's PostgreSQL takes at most {0} clients", postgresClientsMax)})`
+        : '';
+      return connection.write(packMessage('E', 'SFATAL', 'C53300', `Msorry, too many clients already${limit}`, ''));
+    }
     const id = ++this.lastId;
     this.connections.set(id, connection);
     this.waits.connected(id, ip);
-    await this.send({ type: 'connect', id, needsPassword: !ip.startsWith('127.') && !trustsAll(this.process) });
+    await this.send({ type: 'connect', id, ip, isTrusted });
     for (let chunk = await connection.read(); chunk !== undefined; chunk = await connection.read()) {
       this.waits.asked(id);
       await this.send({ type: 'data', id, room: await this.room() }, chunk);
@@ -297,6 +369,8 @@ class PostgresRun {
     this.waits.closed(id);
     await this.send({ type: 'close', id });
     this.connections.delete(id);
+    this.alarms.get(id)?.dispose();
+    this.alarms.delete(id);
   }
 
   private async sendFolder(folder: string): Promise<void> {

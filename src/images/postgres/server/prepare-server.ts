@@ -7,7 +7,8 @@
 //   connection only then. Options other than `-c NAME=VALUE` and `--NAME=VALUE` are refused, and so is a startup
 //   `client_encoding` other than UTF8.
 // - Only the first statement of a transaction can wait for another client's advisory lock. A later one gets an error at
-//   once, and so does any with `lock_timeout`.
+//   once.
+// - No timeout counts the wait for another client's transaction, or the time before a client's first query.
 // - COPY FROM STDIN must be a simple query of its own.
 import { decodeText, encodeText, serverText } from '../../../base/index.ts';
 import type { FileSystem, Process } from '../../../linux/kernel/index.ts';
@@ -23,8 +24,10 @@ import {
 } from '../../../linux/lib/index.ts';
 import { hasDatabase, home, isUnusedNewLayout, majorFile, oldData } from './data-folder.ts';
 import type { FirstStart } from './engine-events.ts';
+import { readInitdbOptions } from './initdb-options.ts';
 import { openUnversionedData } from './migrations/unversioned-data.ts';
-import { checkableNames, commandLineSettings, type Settings, withConfigFile } from './server-settings.ts';
+import { readConfiguration, refuseProblems, type ServerConfiguration } from './server-configuration.ts';
+import { portOf, type Settings } from './server-settings.ts';
 import { standbyRefusal } from './standby.ts';
 
 /** How a server starts. */
@@ -32,9 +35,7 @@ export interface ServerPlan {
   readonly data: string;
   /** Undefined if the data folder has a database. */
   readonly first: FirstStart | undefined;
-  readonly settings: Settings;
-  /** The parameters that the engine must know. */
-  readonly parameters: readonly string[];
+  readonly configuration: ServerConfiguration;
 }
 
 const socketFolder = '/var/run/postgresql';
@@ -60,12 +61,7 @@ export async function prepareServer(process: Process): Promise<ServerPlan> {
   warnOfMemoryLimit(process, 'PostgreSQL', 24);
   // Without its variable, nothing says which image's checks apply.
   if (major === undefined || unversioned !== undefined)
-    return {
-      data,
-      first: readFirstStart(process, files, data),
-      settings: commandLineSettings(process),
-      parameters: [],
-    };
+    return { data, first: readFirstStart(process, files, data), configuration: checkedConfiguration(process, data) };
   if (isFromEntrypoint(process)) await prepareFolders(process, data);
   else if (process.system.spec.user.uid === 0) throw new StartFailure(notAsRoot);
   else if (!hasDatabase(process, data))
@@ -77,8 +73,8 @@ export async function prepareServer(process: Process): Promise<ServerPlan> {
   if (isUnusedNewLayout(process, data)) refuseOldLayout(process, major);
   if (first === undefined) checkDatabase(process, data, major);
   else claimFolder(process, data, major);
-  const settings = withConfigFile(process, commandLineSettings(process));
-  checkSocketFolders(process, settings);
+  const configuration = checkedConfiguration(process, data);
+  checkSocketFolders(process, configuration.settings);
   const { mounts } = files;
   if (
     Number(major) < 18 &&
@@ -94,15 +90,18 @@ export async function prepareServer(process: Process): Promise<ServerPlan> {
         home,
       ),
     );
-  return { data, first, settings, parameters: checkableNames(settings, major) };
+  return { data, first, configuration };
+}
+
+/** Reads the configuration for a start. Throws StartFailure. */
+export function checkedConfiguration(process: Process, data: string): ServerConfiguration {
+  const configuration = readConfiguration(process, data);
+  refuseProblems(process, data, configuration.problems);
+  return configuration;
 }
 
 /** True if no client needs a password. */
-export const trustsAll = (process: Process): boolean => process.variable('POSTGRES_HOST_AUTH_METHOD') === 'trust';
-
-/** The server's port. */
-export const portOf = (process: Process, settings: Settings): number =>
-  Number(settings.get('port') ?? (process.variable('PGPORT') || 5432));
+const trustsAll = (process: Process): boolean => process.variable('POSTGRES_HOST_AUTH_METHOD') === 'trust';
 
 /** Bitnami's image has its socket in a folder that needs no preparation. */
 const otherSocketFolder = (process: Process): string | undefined => process.variable('DRYDOCK_SOCKET_FOLDER');
@@ -138,7 +137,7 @@ function readFirstStart(process: Process, files: FileSystem, data: string): Firs
   // As in the real image, a line end after the password, as `echo | base64` leaves it, is not part of it.
   const password = read('POSTGRES_PASSWORD').split('\n')[0] ?? '';
   if (password === '' && !trustsAll(process)) throw new StartFailure(noPassword);
-  return { user, password, database: read('POSTGRES_DB') || user };
+  return { user, password, database: read('POSTGRES_DB') || user, options: readInitdbOptions(process) };
 }
 
 function refuseOldLayout(process: Process, major: string): void {
@@ -193,10 +192,6 @@ function checkDatabase(process: Process, data: string, major: string): void {
 
 function checkSocketFolders(process: Process, settings: Settings): void {
   const port = portOf(process, settings);
-  if (!Number.isInteger(port))
-    throw new StartFailure(
-      `FATAL:  invalid value for parameter "port": "${settings.get('port') ?? process.variable('PGPORT')}"`,
-    );
   for (const folder of (settings.get('unix_socket_directories') ?? otherSocketFolder(process) ?? socketFolder).match(
     /[^\s,'"]+/g,
   ) ?? []) {

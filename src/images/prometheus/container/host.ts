@@ -13,6 +13,7 @@ import {
   writeErrorIn,
 } from '../../../linux/lib/index.ts';
 import { createGet } from '../../shared/go-client.ts';
+import { openDataFolder } from './data-folder.ts';
 
 /** No file of configuration, rules or keys is larger. */
 const fileBytesMax = 1024 * 1024;
@@ -55,6 +56,7 @@ export function hostOf(process: Process, version: string): Host {
       fileErrorOf(() => system.files.makeFolders(process.path(folder)));
       return writeErrorIn(process, folder)?.message.toLowerCase();
     },
+    openFolder: (folder) => openDataFolder(process, folder),
     findFiles: async (pattern) => doWork(process, findFiles(process, pattern)),
     write: (descriptor, text) => process.post(descriptor, text),
     get: createGet(process),

@@ -2,7 +2,7 @@ import type { Disposable } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { GetRequest, GetResponse } from '../../shared/go-client.ts';
 import type { ApiRequest, ApiResponse } from '../api/index.ts';
-import type { RunWork } from '../storage/index.ts';
+import type { DataFolder, RunWork } from '../storage/index.ts';
 
 /** What a program needs from its container. All its promises reject, and all its timers stop, when the program ends. */
 export interface Host {
@@ -21,6 +21,7 @@ export interface Host {
   readFile(path: string): string;
   /** Makes a folder. Returns Go's words if no file can be created in it, such as `permission denied`. */
   writeError(folder: string): string | undefined;
+  openFolder(folder: string): DataFolder;
   /** The paths that fit a pattern, in order. Only the last part of the pattern may have `*`, `?` or `[…]`. */
   findFiles(pattern: string): Promise<readonly string[]>;
   /** Writes to standard output (1) or standard error (2). */

@@ -4,7 +4,7 @@ import { durationText, requireDuration } from '../duration.ts';
 import { majorOf } from '../promql/index.ts';
 import { Rules } from '../rules/index.ts';
 import { Scraper } from '../scrape/scraper.ts';
-import { defaultRetentionMs, Storage } from '../storage/index.ts';
+import { defaultRetentionMs, SampleFiles, Storage } from '../storage/index.ts';
 import type { FlagTable } from '../../shared/read-flags.ts';
 import type { Host } from './host.ts';
 import { type Loaded, ConfigLoader } from './config-loader.ts';
@@ -12,7 +12,7 @@ import type { Log } from './log.ts';
 import { defineServer } from './run-program.ts';
 
 const notice =
-  "This is the lab's own Prometheus. It keeps its samples in memory, not on a disk, and sends nothing to an Alertmanager or to remote storage";
+  "This is the lab's own Prometheus. Its files of samples have their own format, and it sends nothing to an Alertmanager or to remote storage";
 
 const flagTable: FlagTable = {
   defaults: {
@@ -24,6 +24,7 @@ const flagTable: FlagTable = {
     'web.enable-lifecycle': 'false',
     'storage.tsdb.path': 'data/',
     'storage.tsdb.retention.time': durationText(defaultRetentionMs),
+    'storage.tsdb.retention.size': '0B',
     'enable-feature': '',
     'log.level': 'info',
     'log.format': 'logfmt',
@@ -37,7 +38,7 @@ const trimMs = 60_000;
 /** The image prom/prometheus. */
 export const prometheus = defineServer({
   name: 'prometheus',
-  summary: 'Scrape metrics, keep them in memory, and answer PromQL queries',
+  summary: 'Scrape metrics, store them, and answer PromQL queries',
   notice,
   flags: flagTable,
   start: (host, flags, log) => new Server(host, flags, log).start(),
@@ -52,6 +53,7 @@ class Server {
   lastLoad = { isGood: false, goodAtMs: 0 };
   private readonly flags: Readonly<Record<string, string>>;
   private readonly log: Log;
+  private readonly files: SampleFiles;
   private readonly loader: ConfigLoader;
   /** Reloads and evaluations take turns. */
   private readonly inTurn = createMutex();
@@ -63,8 +65,16 @@ class Server {
     this.flags = flags;
     this.log = log;
     const { version } = host;
-    const storage = new Storage({ retentionMs: requireDuration(this.flag('storage.tsdb.retention.time')) });
+    const retentionMs = requireDuration(this.flag('storage.tsdb.retention.time'));
+    const storage = new Storage({ retentionMs });
     this.storage = storage;
+    this.files = new SampleFiles({
+      folder: host.openFolder(this.flag('storage.tsdb.path')),
+      retentionMs,
+      bytesMax: requireSize(this.flag('storage.tsdb.retention.size')) || Infinity,
+      schedule: host.schedule,
+      warn: (message, fields) => log('warn', message, { component: 'tsdb', ...fields }),
+    });
     this.loader = new ConfigLoader(host, this.flag('config.file'));
     this.scraper = new Scraper({ host, log, storage, majorVersion: majorOf(version), folder: this.loader.folder });
     this.rules = new Rules({
@@ -78,11 +88,13 @@ class Server {
   /** Resolves with an exit code if the configuration is wrong, or the data folder can't be written. */
   async start(): Promise<number | undefined> {
     const { host, log } = this;
-    const err = await this.load();
-    if (err !== undefined) {
+    const refuseConfig = (err: string): number => {
       log('error', `Error loading config (--config.file=${this.flag('config.file')})`, { err });
       return 2;
-    }
+    };
+    const mistake = await this.loader.load().then(() => undefined, messageOf);
+    if (mistake !== undefined) return refuseConfig(mistake);
+
     const folder = this.flag('storage.tsdb.path');
     const reason = host.writeError(folder);
     if (reason !== undefined) {
@@ -95,10 +107,18 @@ class Server {
       host.write(2, 'panic: Unable to create mmap-ed active query log\n');
       return 2;
     }
+
+    // A liveness probe needs an answer during a long replay. Scrapes wait, or the old samples would be out of order.
     this.serve();
+    const restored = this.inTurn(() => this.restoreSamples());
     host.onSignal('HUP', () => host.spawn(async () => void (await this.reload())));
+    await restored;
+    const problem = await this.load();
+    if (problem !== undefined) return refuseConfig(problem);
+
     this.every(trimMs, async () => {
       await host.run(this.storage.trim(host.clock.nowMs()));
+      this.files.trim(host.clock.nowMs());
       host.useMemory(this.storage.sizeBytes);
     });
     for (const feature of new Set(this.flag('enable-feature').split(','))) {
@@ -110,6 +130,16 @@ class Server {
     }
     log('info', 'Server is ready to receive web requests.');
     return undefined;
+  }
+
+  private async restoreSamples(): Promise<void> {
+    const { host, storage } = this;
+    try {
+      await host.run(this.files.restore(storage, host.clock.nowMs()));
+    } catch (error) {
+      throw new Error(`opening storage failed: ${messageOf(error)}`);
+    }
+    if (storage.seriesCount > 0) host.useMemory(storage.sizeBytes);
   }
 
   private flag(name: string): string {
@@ -143,6 +173,8 @@ class Server {
     host.serve(address, async (request, run) => {
       if (!request.path.startsWith(`${prefix}/`)) return textResponse('404 page not found\n', 404);
       const path = request.path.slice(prefix.length);
+      const awaitsStart = this.loaded === undefined && path !== '/-/healthy' && path !== '/metrics';
+      if (awaitsStart) return textResponse('Service Unavailable', 503);
       return path === '/metrics'
         ? run(metricsResponse(tableParts(ownMetrics, [this])))
         : api({ ...request, path }, run);
@@ -192,6 +224,13 @@ class Server {
     const delayMs = Math.min(Math.max(1, rules.nextDueMs() - host.clock.nowMs()), trimMs);
     this.evaluation = host.schedule(delayMs, () => host.spawn(() => this.inTurn(evaluate)));
   }
+}
+
+/** Reads a size such as `512MB` or `1.5GiB`. Both spellings count in powers of two. Throws Error. */
+function requireSize(text: string): number {
+  const parts = [...text.matchAll(/(\d+(?:\.\d+)?)(?:([KMGTPE])i?)?B/gy)];
+  if (text !== '0' && parts.map(([part]) => part).join('') !== text) throw new Error(`units: invalid ${text}`);
+  return parts.reduce((sum, [, count, unit = ' ']) => sum + Number(count) * 1024 ** ' KMGTPE'.indexOf(unit), 0);
 }
 
 const withoutSecrets = (yaml: string): string =>

@@ -15,7 +15,8 @@ const overheadBytes = 300;
 const sampleBytesMax = 20;
 /** Whole numbers below this size have exact differences, also after they are doubled. */
 const wholeMax = 2 ** 50;
-const kinds = { same: 0, difference: 1, float: 2, stale: 3 } as const;
+/** How a number is packed, given the one before it. */
+export const kinds = { same: 0, difference: 1, float: 2, stale: 3 } as const;
 const float = new Float64Array(1);
 const floatBytes = new Uint8Array(float.buffer);
 
@@ -105,7 +106,9 @@ export class Chunk {
   }
 }
 
-const isWhole = (value: SampleValue): boolean =>
+/** True for a number that can be packed as a difference. */
+export const isWhole = (value: SampleValue): boolean =>
   Number.isInteger(value) && Math.abs(value as number) < wholeMax && !Object.is(value, -0);
-const zigzag = (number: number): number => (number < 0 ? -2 * number - 1 : 2 * number);
-const unzigzag = (number: number): number => (number % 2 === 1 ? -(number + 1) / 2 : number / 2);
+/** Maps whole numbers of both signs to those from zero up. `unzigzag` maps them back. */
+export const zigzag = (number: number): number => (number < 0 ? -2 * number - 1 : 2 * number);
+export const unzigzag = (number: number): number => (number % 2 === 1 ? -(number + 1) / 2 : number / 2);

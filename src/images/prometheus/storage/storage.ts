@@ -29,6 +29,13 @@ export interface Refusal {
   readonly message: string;
 }
 
+/** Gets each sample that a storage has taken. */
+export interface SampleLog {
+  /** Why it can't take more at the moment. */
+  readonly problem: string | undefined;
+  add(id: SeriesId, timeMs: number, value: SampleValue): void;
+}
+
 /** A stored series. */
 export interface Series {
   readonly id: SeriesId;
@@ -46,6 +53,7 @@ export class Storage {
   private readonly limits: StorageLimits;
   /** The memory that series and samples are reckoned with. */
   sizeBytes = 0;
+  log: SampleLog | undefined;
   private readonly all = new Map<string, { readonly id: SeriesId; readonly chunks: Chunk[] }>();
   private readonly byName = new Map<string, Set<Series>>();
 
@@ -67,7 +75,7 @@ export class Storage {
       return Object.is(value, chunk.lastValue)
         ? undefined
         : { kind: 'duplicate', message: 'duplicate sample for timestamp' };
-    const limit = this.limitReached(known === undefined ? id : undefined);
+    const limit = this.log?.problem ?? this.limitReached(known === undefined ? id : undefined);
     if (limit !== undefined) return { kind: 'limit', message: limit };
     if (chunk === undefined || chunk.count >= samplesPerChunk) {
       chunk = new Chunk(timeMs);
@@ -75,6 +83,7 @@ export class Storage {
     } else this.sizeBytes -= chunk.sizeBytes;
     chunk.append(timeMs, value);
     this.sizeBytes += chunk.sizeBytes;
+    this.log?.add(id, timeMs, value);
     return undefined;
   }
 

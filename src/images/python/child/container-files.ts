@@ -144,6 +144,7 @@ function folderFunctions(module: EmscriptenModule, ask: Call): object {
     },
     chdir(name: string) {
       if ((ask('stat', name).mode & typeBits.folder) === 0) throw errnoError(module, 'ENOTDIR');
+      ask('access', name, 1);
       place.workingFolder = ask('realpath', name);
       module.FS.currentPath = place.workingFolder;
     },

@@ -38,6 +38,9 @@ export interface EmscriptenModule {
   readonly API: { restoreSnapshot(snapshot: Uint8Array): unknown };
   readonly __PyRuntime: number;
   readonly __PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET: number;
+  /** Returns a pointer by which C can call the function. The signature has a letter for the result and each parameter. */
+  addFunction(work: (a: number, b: number, c: number, d: number) => number, signature: string): number;
+  _PyObject_Vectorcall(callable: number, args: number, count: number, names: number): number;
   _PyThreadState_Get(): number;
   _sbrk(increment: number): number;
 }
@@ -55,7 +58,9 @@ export const openFlags = {
 
 /** Makes the error that a system call turns into errno. */
 export function errnoError({ FS, ERRNO_CODES }: EmscriptenModule, code: string | undefined): Error {
-  return new FS.ErrnoError(ERRNO_CODES[code ?? ''] ?? ERRNO_CODES['EIO'] ?? 0);
+  // Linux's number for EFBIG is WebAssembly's for EINTR, so CPython's buffered files would try again forever.
+  const name = code === 'EFBIG' ? 'EOVERFLOW' : code;
+  return new FS.ErrnoError(ERRNO_CODES[name ?? ''] ?? ERRNO_CODES['EIO'] ?? 0);
 }
 
 /** A view of a part of the interpreter's memory. */

@@ -9,7 +9,7 @@ const inboxBytesMax = 256 * 1024;
 const setNonBlocking = 0x5421;
 
 /** The bits of Endpoint.state(). lib/_drydock/descriptors.py has the same. */
-const readable = 1;
+export const readable = 1;
 const writable = 2;
 
 /**

@@ -5,6 +5,7 @@ import { type SpawnRequest, callBytesMax } from '../../nodejs/call-frames.ts';
 import { tell } from '../../nodejs/preload/channel.ts';
 import { signalOther } from '../../nodejs/preload/children.ts';
 import { call } from '../../nodejs/preload/fs/call-runtime.ts';
+import { place } from '../../nodejs/preload/place.ts';
 import type { EmscriptenModule } from './emscripten.ts';
 import { endpointOf, openEndpoint } from './endpoint.ts';
 import { type ChildRequest, openPipe, spawnChild } from './pipes.ts';
@@ -104,7 +105,7 @@ function processFunctions(module: EmscriptenModule): object {
     /** Returns the code of an error, or nothing if the runtime will run the program when this one has ended. */
     exec(json: string) {
       const request: SpawnRequest = { ...JSON.parse(json), stdio: [], isDetached: false, printedBytes: 0 };
-      return codeOfFailure(() => call('exec', '.', Buffer.from(JSON.stringify(request))));
+      return codeOfFailure(() => call('exec', place.workingFolder, Buffer.from(JSON.stringify(request))));
     },
     /** Resolves when the sockets have sent what was written to them. */
     async flush() {

@@ -9,8 +9,9 @@ import { call } from '../../nodejs/preload/fs/call-runtime.ts';
 import { reportUsage } from '../../nodejs/preload/report-usage.ts';
 import { useContainerFiles } from './container-files.ts';
 import { createHost } from './host.ts';
+import { useLinuxErrno } from './linux-errno.ts';
 import { loadInterpreter, sliceTime } from './load-interpreter.ts';
-import { openStandardStreams } from './pipes.ts';
+import { openStandardStreams } from './standard-streams.ts';
 
 /** About what a real Python takes before it has imported anything. */
 const startBytes = 8 * 1024 * 1024;
@@ -32,6 +33,7 @@ async function main(): Promise<number> {
   const { pyodide, module } = interpreter;
   enterContainer(message);
   process.env['TZ'] = message.timeZone.id; // Emscripten asks JavaScript for the local time
+  useLinuxErrno(interpreter);
   useContainerFiles(module);
   openStandardStreams(module, message.terminals);
   // The container is charged for what the program adds to the interpreter's memory.

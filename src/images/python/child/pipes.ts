@@ -3,26 +3,7 @@ import { PassThrough, type Readable } from 'node:stream';
 import { containerDescriptor } from './container-files.ts';
 import type { EmscriptenModule } from './emscripten.ts';
 import { Endpoint, endpointOf, openEndpoint } from './endpoint.ts';
-
-/** Standard input, output or error. A child gets the runtime's own descriptor. */
-class StandardStream extends Endpoint {
-  override readonly mode = 0o010600;
-  readonly number: number;
-
-  constructor(number: number) {
-    super();
-    this.number = number;
-    this.attach(number === 0 ? process.stdin : undefined, [undefined, process.stdout, process.stderr][number]);
-  }
-
-  protected override close(): void {} // Node.js keeps these open
-}
-
-/** Replaces the descriptors 0, 1 and 2. */
-export function openStandardStreams(module: EmscriptenModule, terminals: readonly number[]): void {
-  for (const number of [0, 1, 2])
-    openEndpoint(module, new StandardStream(number), number, terminals.includes(number) ? { tty: { ops: {} } } : {});
-}
+import { StandardStream } from './standard-streams.ts';
 
 /** pipe(2), or socketpair(2) if it goes both ways. Returns the two descriptors. */
 export function openPipe(module: EmscriptenModule, isDuplex: boolean): readonly number[] {
@@ -52,7 +33,7 @@ export function spawnChild(
   const child = childProcess.spawn(file, args, {
     ...options,
     stdio: ends.map((end, index) =>
-      end instanceof StandardStream ? end.number : end ? 'pipe' : containerDescriptor(module, stdio[index] ?? index),
+      end instanceof StandardStream ? end.share() : end ? 'pipe' : containerDescriptor(module, stdio[index] ?? index),
     ),
   });
   for (const [index, end] of ends.entries()) {

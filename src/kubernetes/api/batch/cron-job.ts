@@ -110,6 +110,9 @@ function validateSchedule({ schedule, timeZone }: CronJobSpec, mayHaveZone: bool
 }
 
 /** Kubernetes: validateTimeZone. */
+/** The platform also knows abbreviations such as JST and PST, and aliases in lower case. Go does not. */
+const nonIanaZone = /^(?!CET|EET|EST|GMT|HST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)[A-Z]{3}$|(^|\/)[a-z]/;
+
 function validateTimeZone(timeZone: string | undefined, errors: FieldError[]): void {
   if (timeZone === undefined) return;
   const refuse = (text: string) => errors.push(invalid('spec.timeZone', timeZone, text));
@@ -118,7 +121,10 @@ function validateTimeZone(timeZone: string | undefined, errors: FieldError[]): v
   if (timeZone.toLowerCase() === 'local')
     refuse('timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones');
   if (timeZone === '') refuse('timeZone must be nil or non-empty string');
-  else if (timeZone !== 'Local' && (!timeZone.split('/').every(isPart) || loadTimeZone(timeZone) === undefined))
+  else if (
+    timeZone !== 'Local' &&
+    (!timeZone.split('/').every(isPart) || nonIanaZone.test(timeZone) || loadTimeZone(timeZone) === undefined)
+  )
     refuse(`unknown time zone ${timeZone}`);
 }
 

@@ -46,7 +46,7 @@ export interface ContainerAccess {
 
 /** A file operation that was refused. The schema describes the fields. */
 export interface RefusedOperation {
-  readonly operation: 'read' | 'write' | 'create' | 'remove' | 'chown' | 'chmod' | 'execute';
+  readonly operation: 'read' | 'write' | 'create' | 'remove' | 'chown' | 'chmod' | 'execute' | 'lookup';
   readonly path: string;
   readonly uid: number;
   readonly isOtherUser?: boolean;
@@ -111,7 +111,7 @@ export const containerAccessSchema: ReturnType<typeof objectOf> = objectOf(
     hidden: texts('The same, for paths that its image has. Also folders of packages that a mount hides.'),
     refused: texts('Paths that it was not allowed to read or write.'),
     refusal: objectOf('The last file operation that this run was refused, unless it has opened a port since.', {
-      operation: text('read, write, create, remove, chown, chmod or execute.'),
+      operation: text('read, write, create, remove, chown, chmod, execute, or lookup of a path through a folder.'),
       path: text(),
       uid: int64('The user who has tried it.'),
       isOtherUser: flag('True if the container has started with another user.'),

@@ -18,8 +18,6 @@ export type IngressWarningTopic =
   | 'other-prefix'
   /** A path looks like a pattern, but is read as plain text. */
   | 'plain-path'
-  /** It works in the lab, but not with a real ingress-nginx. */
-  | 'portability'
   /** Any other setting that the controller cannot follow. */
   | 'setting';
 

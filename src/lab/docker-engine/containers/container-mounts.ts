@@ -1,10 +1,11 @@
-import { type DisposableStore, messageOf, serverText } from '../../../base/index.ts';
+import { messageOf, serverText } from '../../../base/index.ts';
 import { type FolderNode, type Mount, resolvePath, Volume } from '../../../linux/kernel/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
-import { bindFolder, type BoundFolder } from '../files/bound-folder.ts';
+import { createBindVolume } from '../files/bind-volume.ts';
 import { changesOf, copyOf, filesOf, putNode } from '../files/file-tree.ts';
 import type { KeptTree } from '../files/kept-tree.ts';
+import { withRunnableScripts } from '../migrations/runnable-scripts.ts';
 import type { CreateRequest } from '../run-config.ts';
 
 const mountsMax = 32;
@@ -17,7 +18,6 @@ export type MountSpec = CreateRequest['HostConfig']['Mounts'][number];
 export interface OpenMount extends Mount, KeptTree {
   readonly volume: Volume;
   readonly isBind: boolean;
-  readonly bound?: BoundFolder;
   readonly source: string;
 }
 
@@ -65,18 +65,14 @@ function parseBind(bind: string): MountSpec {
   };
 }
 
-/** Tells the user's folders of each other while a container runs, because it can move files between them. */
-export function introduceFolders(mounts: readonly OpenMount[], running: DisposableStore): void {
-  const folders = new Set(mounts.flatMap(({ bound, readOnly }) => (readOnly ? [] : (bound ?? []))));
-  for (const folder of folders)
-    for (const other of folders) if (other !== folder) running.add(folder.addNeighbour(other));
-}
-
-/** Opens a mount. An empty volume gets what the image has at its place. */
+/**
+ * Opens a mount. An empty volume gets what the image has at its place. `obeysModes` is that of the container's record.
+ */
 export async function openMount(
-  { around, volumes, containers }: Engine,
+  { around, volumes, openBindAttributes }: Engine,
   spec: MountSpec,
   image: FolderNode,
+  obeysModes: boolean,
 ): Promise<OpenMount> {
   const mount = {
     containerPath: spec.Target,
@@ -85,23 +81,13 @@ export async function openMount(
     source: spec.Source,
   };
   if (spec.Type === 'tmpfs') return { ...mount, volume: new Volume(), save: () => Promise.resolve() };
-  const shared = containers.all
-    .flatMap(({ open }) => open?.mounts ?? [])
-    .find(({ isBind, source }) => isBind && source === spec.Source);
-  if (mount.isBind && shared !== undefined) {
-    await shared.save().catch(() => undefined); // gets the user's latest changes. The other container reports errors.
-    return { ...shared, ...mount };
-  }
   if (mount.isBind)
     try {
-      const folder = await around.openFolder(spec.Source);
-      const part = folder.onlyFile === undefined ? {} : { subPath: folder.onlyFile };
-      const bound = await bindFolder(
-        folder,
-        around.pause,
-        around.world.disk.reserve.createReservationsFor(spec.Source, folder),
-      );
-      return { ...mount, ...part, volume: bound.volume, save: bound.save, release: bound.release, bound };
+      const [given, attributes] = await Promise.all([around.openFolder(spec.Source), openBindAttributes()]);
+      const volume = createBindVolume(obeysModes ? given : withRunnableScripts(given), attributes);
+      volume.reserveRoom = (bytes) => bytes < 0 || around.world.disk.reserve.hasRoomIn(spec.Source, given, bytes);
+      const part = given.onlyFile === undefined ? {} : { subPath: given.onlyFile };
+      return { ...mount, ...part, volume, save: attributes.save };
     } catch (error) {
       return refuse(400, `error while mounting '${spec.Source}': ${messageOf(error)}`);
     }

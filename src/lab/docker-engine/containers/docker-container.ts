@@ -18,20 +18,18 @@ import {
 } from '../../../nodes/containers/index.ts';
 import {
   FileSystem,
-  type FileSystemNode,
   type FolderNode,
   parseSignal,
   type SignalName,
   toMountPoint,
 } from '../../../linux/kernel/index.ts';
 import { type SignalNote, stopQuietMs } from '../../../kubernetes/api/index.ts';
-import { isDiskFull } from '../../../platform/index.ts';
 import { shortId } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { changesOf, type TreeEntry } from '../files/file-tree.ts';
 import { type KeptTree, openKeptTree } from '../files/kept-tree.ts';
-import { introduceFolders, type OpenMount, openMount } from './container-mounts.ts';
+import { type OpenMount, openMount } from './container-mounts.ts';
 import type { ContainerRecord } from './container-record.ts';
 import { ownVariablesOf } from './reported-settings.ts';
 import { createTask } from './create-task.ts';
@@ -41,16 +39,12 @@ import { type PublishedPort, publishPorts } from './published-ports.ts';
 import { RunObserver } from './run-observer.ts';
 import { toImageConfig } from '../run-config.ts';
 
-/** How often files go to disk while a container runs, and how often a folder of the user is compared. */
+/** How often files go to disk while a container runs. */
 const saveMs = 5000;
-const bindMs = 500;
 /** The pause before a restart doubles from the first value to the second, unless the run was long. */
 const restartMs = { first: 100, max: 60_000, longRun: 10_000 };
 /** For so long, Why? takes a program to be starting. */
 const startingMs = 5000;
-
-/** A user's folder refuses some files for good, such as those with a reserved name. The container's log says so. */
-const isWorthRetry = (error: unknown, isBind: boolean): boolean => !isBind || isDiskFull(error);
 
 type OnSignalNote = (note: SignalNote) => void;
 
@@ -157,7 +151,6 @@ export class DockerContainer {
         this.open = await this.openFiles();
         const { root, layer, mounts } = this.open;
         record.placeholder = findPlaceholder({ root, config: toImageConfig(record.config) });
-        introduceFolders(mounts, running);
         this.joinNetworks();
         const ports = await publishPorts(engine, this, running, waitsForPorts);
         if (!this.isBuildStep) this.run.noteSettings(mounts, ownVariablesOf(record, engine));
@@ -185,7 +178,7 @@ export class DockerContainer {
         record.startsWithLab = !this.isBuildStep && !config.StdinOnce && (!config.AttachStdout || isServer);
         [this.task, this.ports] = [task, ports];
         this.exited = task.exited.then(() => this.inTurn(() => this.finish(task, running))).catch(this.report);
-        this.watch([{ ...layer, isBind: false }, ...mounts], running);
+        this.watch([layer, ...mounts], running);
       } catch (error) {
         const opened = this.open;
         this.endRun(running);
@@ -261,23 +254,20 @@ export class DockerContainer {
   readonly exec = async (command: readonly string[], io: ExecStreams): Promise<number> =>
     this.engine.runtime.runtime.exec(this.runningTask.id, command, io);
 
-  /** Works on the container's files as root, also while it does not run. `work` adds what it writes to `copied`. */
-  withFiles<T>(work: (files: FileSystem, copied: Set<FileSystemNode>) => Promise<T>): Promise<T> {
+  /** Works on the container's files as root, also while it does not run. */
+  withFiles<T>(work: (files: FileSystem) => Promise<T>): Promise<T> {
     return this.inTurn(async () => {
       const { layer, mounts } = this.open ?? (await this.openFiles());
       const points = mounts.map((mount) => [mount.containerPath, toMountPoint(mount, () => mount.volume, 0)] as const);
       void this.task?.system.files; // until these are made, programs read the image's own files
-      const copied = new Set<FileSystemNode>();
       const files = new FileSystem(layer.volume, new Map(points), () => this.nowMs());
-      const result = await work(files, copied).catch((error: unknown) => {
+      const result = await work(files).catch((error: unknown) => {
         this.dropIdle([layer, ...mounts]);
         throw error;
       });
       await layer.save();
       this.fileAccessCount++;
-      for (const saved of await Promise.allSettled(
-        mounts.map((mount) => mount.bound?.saveCopy(copied) ?? mount.save()),
-      ))
+      for (const saved of await Promise.allSettled(mounts.map((mount) => mount.save())))
         if (saved.status === 'rejected') throw saved.reason;
       return result;
     });
@@ -347,22 +337,22 @@ export class DockerContainer {
   private async openFiles() {
     const { engine, record } = this;
     const { root, layer } = await this.openLayer();
-    const mounts = await Promise.all(record.mounts.map((spec) => openMount(engine, spec, root)));
+    const mounts = await Promise.all(
+      record.mounts.map((spec) => openMount(engine, spec, root, record.obeysModes === true)),
+    );
     layer.volume.slowSync = layer.save;
-    for (const { volume, save, isBind } of mounts)
-      volume.slowSync = () =>
-        save().catch((error: unknown) => (isWorthRetry(error, isBind) ? Promise.reject(error) : undefined));
+    for (const { volume, save } of mounts) volume.slowSync = save;
     return { root, layer, mounts: [...mounts, ...this.buildMounts] };
   }
 
   /** Saves files and checks the health while the container runs. */
-  private watch(trees: readonly Pick<OpenMount, 'save' | 'isBind'>[], running: DisposableStore): void {
+  private watch(trees: readonly KeptTree[], running: DisposableStore): void {
     const { clock } = this.engine.around.world;
     const ended = new AbortController();
     running.add(toDisposable(() => ended.abort()));
-    const keepSaving = async ({ save, isBind }: (typeof trees)[number]) => {
+    const keepSaving = async ({ save }: KeptTree) => {
       for (let tookMs = 0; ;) {
-        await clock.sleep(Math.max(isBind ? bindMs : saveMs, 10 * tookMs), ended.signal);
+        await clock.sleep(Math.max(saveMs, 10 * tookMs), ended.signal);
         if (ended.signal.aborted) return;
         const startMs = clock.elapsedMs();
         await save().catch(this.report);
@@ -408,7 +398,6 @@ export class DockerContainer {
     this.log.closeLines(this.nowMs());
     if (!this.isBuildStep) await this.logFile.flush();
     this.endRun(running);
-    this.dropIdle(open?.mounts.filter(({ isBind }) => isBind) ?? []);
     const { exitCode = 0, reason } = state;
     const { Name, MaximumRetryCount } = record.host.RestartPolicy;
     const retries = Name === 'on-failure' && exitCode !== 0 && record.restartCount < (MaximumRetryCount || Infinity);
@@ -446,7 +435,7 @@ export class DockerContainer {
     for (const { save, isBind, source } of mounts)
       await save().catch((error: unknown) => {
         this.report(error);
-        if (isWorthRetry(error, isBind)) saveRetries.add(save, isBind ? source : `volume ${source}`);
+        saveRetries.add(save, isBind ? `owners in ${source}` : `volume ${source}`);
       });
   }
 

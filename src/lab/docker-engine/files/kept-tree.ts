@@ -59,7 +59,7 @@ export async function openKeptTree(
   };
   let saved = await digestOf(marks(), pause);
   const inTurn = createMutex();
-  const room = reserveTree(volume, [world.disk.reserve.createReservation()]);
+  const room = reserveTree(volume, world.disk.reserve.createReservation());
   return {
     volume,
     release: room.release,

@@ -1,4 +1,4 @@
-import type { FolderNode } from '../../../linux/kernel/index.ts';
+import { type FolderNode, unlessFileError } from '../../../linux/kernel/index.ts';
 
 /** The search stops after so many entries of folders. */
 const entriesMax = 1_000;
@@ -12,13 +12,13 @@ export function listFiles(root: FolderNode): readonly string[] {
   const folders = new Map<string, FolderNode>([['', root]]);
   let entryCount = 0;
   for (const [folder, { entries }] of folders)
-    for (const name of entries.keys()) {
+    for (const name of unlessFileError(() => entries.keys()) ?? []) {
       if (++entryCount > entriesMax) return files;
-      const node = entries.get(name);
+      const node = unlessFileError(() => entries.get(name));
       const path = folder + name;
       if (path.length > pathLengthMax) continue;
       if (node?.kind !== 'folder') files.push(path);
-      else if (toolFolder.test(name) || node.entries.size === 0) files.push(`${path}/`);
+      else if (toolFolder.test(name) || !unlessFileError(() => node.entries.size)) files.push(`${path}/`);
       else folders.set(`${path}/`, node);
     }
   return files;

@@ -81,8 +81,6 @@ interface Unpacking {
   readonly needsFullBlocks?: boolean;
   /** Refuses an archive that does not end as writeTar ends it: with exactly two empty blocks after the last entry. */
   readonly needsExactEnd?: boolean;
-  /** Gets the files that are written and the folders that are made. */
-  readonly copied?: Set<FileSystemNode> | undefined;
 }
 
 /** What has arrived of an archive, after decompression. */
@@ -95,23 +93,13 @@ export async function readTar(
   chunks: Chunks,
   files: FileSystem,
   pause: Pause,
-  {
-    folder = '/',
-    isLayer = false,
-    keepsKinds = false,
-    needsFullBlocks = false,
-    needsExactEnd = false,
-    copied,
-  }: Unpacking = {},
+  { folder = '/', isLayer = false, keepsKinds = false, needsFullBlocks = false, needsExactEnd = false }: Unpacking = {},
 ): Promise<void> {
   const put = async (path: string, node: FileSystemNode, bytes?: AsyncIterable<Uint8Array>) => {
-    const before = copied && files.find(path, false)?.node;
     const there = keepsKinds ? files.find(path, node.kind === 'folder')?.node : undefined; // a link to a folder is as good as one
     if (there !== undefined && (there.kind === 'folder') !== (node.kind === 'folder'))
       refuse(400, `cannot overwrite ${kindText(there)} "${path}" with ${kindText(node)} "${folder}"`);
     await putNode(files, path, node, pause, bytes);
-    const after = copied && files.find(path, false)?.node;
-    if (after !== undefined && (after.kind !== 'folder' || after !== before)) copied?.add(after);
   };
   const read: ReadSoFar = { lengthBytes: 0 };
   let entriesEnd = 0;
@@ -154,7 +142,7 @@ export async function readWholeTar(chunks: Chunks, files: FileSystem, pause: Pau
       yield chunk;
     }
   };
-  await readTar(keep(), trialOf(files), pause, { ...how, needsFullBlocks: true, copied: undefined });
+  await readTar(keep(), trialOf(files), pause, { ...how, needsFullBlocks: true });
   await readTar(kept, files, pause, how);
 }
 

@@ -39,15 +39,11 @@ export const containerFileRoutes: Routes = {
   async 'PUT /containers/*/archive'({ containers, around }, call, name) {
     const container = containers.get(name);
     await container.changed('extract-to-dir');
-    await container.withFiles((files, copied) => {
+    await container.withFiles((files) => {
       describePath(files, call, name);
       const { node, path: folder } = files.get(resolvePath('/', call.text('path')));
       if (node.kind !== 'folder') refuse(400, 'extraction point is not a directory');
-      return readWholeTar(call.chunks, files, around.pause, {
-        folder,
-        keepsKinds: call.flag('noOverwriteDirNonDir'),
-        copied,
-      });
+      return readWholeTar(call.chunks, files, around.pause, { folder, keepsKinds: call.flag('noOverwriteDirNonDir') });
     });
     call.send(200);
   },

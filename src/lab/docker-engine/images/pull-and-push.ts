@@ -1,5 +1,5 @@
 /** Pulls and pushes, with the lines that Docker prints for them. */
-import { serverText } from '../../../base/index.ts';
+import { dockerDifferences, serverText } from '../../../base/index.ts';
 import { familiarName, type ImageReference, shortId } from '../../../formats/index.ts';
 import { fetchNodeVersion } from '../../../images/index.ts';
 import { refuse } from '../docker-error.ts';
@@ -64,7 +64,11 @@ async function pullNode({ runtime }: Engine['around'], reference: ImageReference
   if (note !== undefined) await progress({ status: `drydock: ${note}` });
 }
 
-/** Puts an image into the registry. On Docker Hub, only the user whose name it has may do this. */
+/** A registry that somebody runs for themselves, such as `localhost`, `10.0.0.5` or `registry.local:5000`. */
+const ownRegistry = /^(?:localhost|[\d.]+|[^/]*:\d+)\//;
+const amazonRegistry = /^[^/]*\.(?:amazonaws\.com|ecr\.aws)\//;
+
+/** Puts an image into the registry. A public one needs a login, and Docker Hub that of the user whose name it has. */
 export async function pushImage(
   { hub, images, around }: Engine,
   reference: ImageReference,
@@ -78,7 +82,9 @@ export async function pushImage(
   const layers = digestsOf(local).reverse();
   for (const layer of layers) await progress(layerLine(layer, 'Preparing'));
   if (repository.startsWith('docker.io/') && !pathOf(reference).startsWith(`${user.toLowerCase()}/`))
-    refuse(403, 'denied: requested access to the resource is denied');
+    refuse(403, dockerDifferences.pushToOthersName().text);
+  if (user === '' && !ownRegistry.test(repository))
+    refuse(401, dockerDifferences.anonymousPush(amazonRegistry.test(repository)).text);
   hub.checkPush(reference);
   const present = new Set([...hub.pushed.values()].flatMap(blobsOf));
   for (const layer of layers) {

@@ -1,9 +1,16 @@
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { constants } from 'node:os';
+import type { Readable, Writable } from 'node:stream';
 import { codeOf, desktopOnlyCode, desktopOnlyText, messageOf } from '../../../base/index.ts';
-import type { Process } from '../../../linux/kernel/index.ts';
+import type { PendingRead, Process } from '../../../linux/kernel/index.ts';
 import { toByteReader, toByteWriter } from '../../../platform/real/index.ts';
-import { callOf, createOutputDecoder, processGroups } from '../../../platform/real/systems/index.ts';
+import {
+  callOf,
+  createOutputDecoder,
+  type InputPipe,
+  openInputPipe,
+  processGroups,
+} from '../../../platform/real/systems/index.ts';
 
 /** How many programs of the computer one terminal may run at a time. */
 const programsMax = 64;
@@ -18,15 +25,37 @@ export interface ComputerCall {
   readonly variables: NodeJS.ProcessEnv;
 }
 
-const running = new Set<ChildProcessWithoutNullStreams>();
+type Child = ChildProcessByStdio<Writable | null, Readable, Readable>;
+
+const running = new Set<Child>();
 process.on('exit', () => {
   for (const child of running) processGroups.signal(child, 'SIGKILL');
 });
 
 /** Lets a process of the terminal stand for a program of the computer: its streams, its signals and its exit code. */
 export async function runOnPipes(own: Process, call: ComputerCall): Promise<number> {
+  const input = own.file(0)?.retain();
+  // Without a pipe of our own, the program still runs, but the input that it leaves is lost.
+  const pipe = await openInputPipe().catch(() => undefined);
+  let isInterrupted = false;
+  try {
+    return own.exitCode ?? (await runWithInput(own, call, pipe, () => (isInterrupted = true)));
+  } finally {
+    const rest = await pipe?.takeRest().catch(() => undefined);
+    const isDiscarded = isInterrupted && input?.terminal !== undefined; // Ctrl-C throws away what was typed
+    if (rest !== undefined && rest.length > 0 && !isDiscarded) input?.unread(rest);
+    input?.release();
+  }
+}
+
+async function runWithInput(
+  own: Process,
+  call: ComputerCall,
+  pipe: InputPipe | undefined,
+  onSignal: () => void,
+): Promise<number> {
   if (running.size >= programsMax) return own.complain(`${own.args[0]}: ${programsMax} programs are running`, 126);
-  const child = start(call);
+  const child = start(call, pipe);
   if (codeOf(child) === desktopOnlyCode) return own.complain(desktopOnlyText(own.args.slice(0, 2).join(' ')), 126);
   if (child instanceof Error) return own.complain(`${own.args[0]}: ${child.message}`, 126);
   running.add(child);
@@ -40,18 +69,18 @@ export async function runOnPipes(own: Process, call: ComputerCall): Promise<numb
   });
   for (const signal of ['INT', 'TERM', 'HUP'] as const)
     own.handle(signal, () => {
+      onSignal();
       own.handle(signal, undefined); // a second Ctrl-C kills it
       if (!processGroups.signal(child, `SIG${signal}`)) own.signal(signal);
     });
-  // These end with an error if the process is killed, or if the program closes its input.
-  passInput(own, child).catch(() => undefined);
+  const stopInput = passInput(own, pipe?.writer ?? child.stdin);
   const outputs = ([1, 2] as const).map((descriptor) => passOutput(own, child, descriptor, ended));
-  const [end] = await own.block(Promise.all([ended, ...outputs]));
+  const [end] = await own.block(Promise.all([ended, ...outputs])).finally(stopInput);
   if (typeof end === 'number') return end > 255 ? 1 : end; // of Windows' large codes, the last byte may be 0
   return own.complain(`${own.args[0]}: ${end.message}`, codeOf(end) === 'ENOENT' ? 127 : 126);
 }
 
-function start({ command, args, folder, variables }: ComputerCall): ChildProcessWithoutNullStreams | Error {
+function start({ command, args, folder, variables }: ComputerCall, pipe: InputPipe | undefined): Child | Error {
   try {
     const call = callOf(command, args);
     const options = {
@@ -61,29 +90,39 @@ function start({ command, args, folder, variables }: ComputerCall): ChildProcess
       windowsHide: true,
       ...processGroups.spawnOptions,
     };
-    return spawn(call.command, call.args, options);
+    return spawn(call.command, call.args, { ...options, stdio: [pipe?.programEnd ?? 'pipe', 'pipe', 'pipe'] }) as Child;
   } catch (error) {
     return error instanceof Error ? error : new Error(messageOf(error));
   }
 }
 
-async function passInput(own: Process, child: ChildProcessWithoutNullStreams): Promise<void> {
-  const input = toByteWriter(child.stdin);
-  try {
-    // A pipe takes all input, whether the program reads it or not. Lines that were typed ahead are for the shell.
-    if (own.file(0)?.terminal?.hasInput === true) return;
-    for (let chunk = await own.read(0); chunk !== undefined; chunk = await own.read(0)) await input.write(chunk);
-  } finally {
-    input.end();
-  }
+/** Copies the input of the process into the program's pipe, until the returned function is called. */
+function passInput(own: Process, stream: Writable | null): () => void {
+  // Lines that were typed ahead are for the shell.
+  const file = own.file(0)?.terminal?.hasInput === true ? undefined : own.file(0);
+  const writer = stream && toByteWriter(stream);
+  let pending: PendingRead | undefined;
+  let isStopped = false;
+  const copy = async () => {
+    while (!isStopped) {
+      pending = file?.read();
+      const chunk = await pending?.chunk;
+      if (chunk === undefined) return;
+      if (isStopped) return file?.unread(chunk);
+      await writer?.write(chunk);
+      await own.step(chunk.length);
+    }
+  };
+  void copy()
+    .catch(() => undefined) // the process was killed, or the pipe is closed
+    .then(() => writer?.end());
+  return () => {
+    isStopped = true;
+    pending?.cancel();
+  };
 }
 
-async function passOutput(
-  own: Process,
-  child: ChildProcessWithoutNullStreams,
-  descriptor: 1 | 2,
-  ended: Promise<unknown>,
-): Promise<void> {
+async function passOutput(own: Process, child: Child, descriptor: 1 | 2, ended: Promise<unknown>): Promise<void> {
   const stream = descriptor === 1 ? child.stdout : child.stderr;
   const reader = toByteReader(stream);
   // Files and pipes get the bytes as they are, because they may be no text.

@@ -1,6 +1,7 @@
 import { codeOf } from '../../../base/index.ts';
 import type { DirectEntry, DirectFile, DirectFolder } from '../../../platform/index.ts';
 import {
+  createFileNode,
   FileError,
   type FileNode,
   type FileSystemNode,
@@ -23,23 +24,30 @@ const growthBytesMax = 1024 ** 3;
 const wholeFileBytesMax = 256 * 1024 ** 2;
 const copyBytesMax = 1024 ** 2;
 
+/** How the lab's terminal shows a folder of the computer. */
+interface TerminalView {
+  /** The user and the group that own all files. */
+  readonly ownerId: number;
+  /** An absolute link below this path is stored as the computer's path, and shown as this one. */
+  readonly mountPath: string;
+}
+
 /**
  * A folder of the computer as a volume. It keeps nothing: it reads on demand and writes through. A link is followed by
  * the FileSystem and never by the computer, so it can lead only to what is mounted.
  */
 export class DirectVolume extends Volume {
   readonly folder: DirectFolder;
-  /** The user and the group that own all files. */
-  readonly ownerId: number;
-  /** An absolute link below this path is stored as the computer's path, and shown as this one. */
-  readonly mountPath: string;
+  /** Undefined for a container's bind mount. Its folder tells the owners. */
+  readonly terminal: TerminalView | undefined;
 
-  constructor(folder: DirectFolder, ownerId: number, mountPath: string) {
-    super(undefined, { bytesMax: growthBytesMax, namesLimits: true });
+  constructor(folder: DirectFolder, terminal?: TerminalView) {
+    super(undefined, { bytesMax: growthBytesMax, namesLimits: terminal !== undefined });
     this.folder = folder;
-    this.ownerId = ownerId;
-    this.mountPath = mountPath;
-    const missing = { sizeBytes: 0, modifiedAtMs: 0, mode: 0, identity: mountPath, linkCount: 1, owner: '' };
+    this.terminal = terminal;
+    const identity = terminal?.mountPath ?? '';
+    const names = { identity, lastingIdentity: identity, version: '', owner: '' };
+    const missing = { sizeBytes: 0, modifiedAtMs: 0, mode: 0, linkCount: 1, ...names };
     const entry = unlessFileError(() => this.call(() => folder.stat('')));
     this.root = new DirectFolderNode(this, '', entry ?? { kind: 'folder', ...missing });
   }
@@ -68,6 +76,10 @@ export class DirectVolume extends Volume {
     this.change(node, 'write', lengthBytes - node.lengthBytes, (file) => file.truncate(lengthBytes));
   }
 
+  override replace(node: FileNode, data: Uint8Array): void {
+    this.overwrite(node, createFileNode(undefined, data));
+  }
+
   /** Writes the part past the old end first. So a full disk shows before an old byte has changed. */
   override overwrite(node: FileNode, content: FileNode): void {
     const [oldBytes, newBytes] = [node.lengthBytes, content.lengthBytes];
@@ -90,7 +102,10 @@ export class DirectVolume extends Volume {
   }
 
   private change(node: FileNode, mode: OpenMode, growthBytes: number, work: (file: DirectFile) => void): void {
-    if (growthBytes > 0) this.take(growthBytes);
+    if (growthBytes > 0) {
+      this.demandRoom(growthBytes);
+      this.take(growthBytes);
+    }
     try {
       (node as DirectFileNode).use(mode, work);
     } catch (error) {
@@ -127,11 +142,23 @@ class DirectNode {
   }
 
   get uid(): number {
-    return this.owner.ownerId;
+    return this.owner.terminal?.ownerId ?? this.entry().uid ?? 0;
+  }
+
+  set uid(uid: number) {
+    this.owner.call((folder) => folder.setOwner?.(this.path, { uid }));
   }
 
   get gid(): number {
-    return this.owner.ownerId;
+    return this.owner.terminal?.ownerId ?? this.entry().gid ?? 0;
+  }
+
+  set gid(gid: number) {
+    this.owner.call((folder) => folder.setOwner?.(this.path, { gid }));
+  }
+
+  get isOwnedByAll(): boolean {
+    return this.owner.terminal === undefined && this.entry().uid === undefined;
   }
 
   get mode(): number {
@@ -166,6 +193,10 @@ class DirectFileNode extends DirectNode implements FileNode {
     return this.entry().sizeBytes;
   }
 
+  get version(): string {
+    return this.entry().version;
+  }
+
   get names(): number {
     return this.entry().linkCount;
   }
@@ -195,6 +226,8 @@ class DirectFileNode extends DirectNode implements FileNode {
   }
 
   isReplaceableBy(other: FileNode): boolean {
+    // The user may have the file open, and another container may have mounted it.
+    if (this.owner.terminal === undefined) return false;
     const { linkCount, owner, identity } = this.entry();
     return linkCount <= 1 && owner === (other as DirectFileNode).entry().owner && !this.owner.folder.isOpen(identity);
   }
@@ -217,7 +250,7 @@ class DirectFileNode extends DirectNode implements FileNode {
 
 class DirectLinkNode extends DirectNode implements LinkNode {
   readonly kind = 'link';
-  readonly target = this.owner.call((folder) => folder.linkTarget(this.path, this.owner.mountPath));
+  readonly target = this.owner.call((folder) => folder.linkTarget(this.path, this.owner.terminal?.mountPath));
 }
 
 class DirectFolderNode extends DirectNode implements FolderNode, FolderEntries {
@@ -252,10 +285,11 @@ class DirectFolderNode extends DirectNode implements FolderNode, FolderEntries {
     const path = pathIn(this, name);
     this.owner.call((folder) => {
       if (node.kind === 'device') throw new FileError('EPERM');
-      if (node instanceof DirectFileNode) folder.createHardLink(path, node.path);
-      else if (node.kind === 'file') folder.createFile(path, node.mode);
+      if (node instanceof DirectFileNode) return folder.createHardLink(path, node.path);
+      if (node.kind === 'file') folder.createFile(path, node.mode);
       else if (node.kind === 'folder') folder.createFolder(path, node.mode);
-      else folder.createLink(path, node.target, this.owner.mountPath);
+      else folder.createLink(path, node.target, this.owner.terminal?.mountPath);
+      folder.setOwner?.(path, { uid: node.uid ?? 0, gid: node.gid ?? 0 });
     });
   }
 
@@ -279,6 +313,7 @@ export function computerPathAt(files: FileSystem, path: string): string | undefi
     const { node, volume } = files.get(existing);
     // Any word with a slash, such as /api/v1, would lead into the root.
     if (!(node instanceof DirectNode) || volume === files.rootVolume) return undefined;
+    if (node.owner.terminal === undefined) return undefined; // a container's tools must not learn a way out
     return node.owner.call((folder) => folder.computerPath([node.path, ...missing].filter(Boolean).join('/')));
   });
 }
@@ -292,7 +327,7 @@ export function mountedPathOf(files: FileSystem, computerPath: string): string |
       .filter(Boolean);
   const wanted = partsOf(computerPath);
   for (const [at, { volume, source }] of files.mounts) {
-    if (!(volume instanceof DirectVolume)) continue;
+    if (!(volume instanceof DirectVolume) || volume.terminal === undefined) continue;
     // The two differ if a link leads to the folder.
     const folders = [source, computerPathAt(files, at) ?? source].map(partsOf);
     const folder = folders.find((parts) => parts.every((part, index) => part === wanted[index]));

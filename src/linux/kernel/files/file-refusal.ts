@@ -3,10 +3,10 @@ import type { FileSystemNode } from './inodes.ts';
 
 /** A file operation that was refused for a lack of rights, or because its place is read-only. */
 export interface FileRefusal {
-  readonly operation: 'read' | 'write' | 'create' | 'remove' | 'chown' | 'chmod' | 'execute';
+  readonly operation: 'read' | 'write' | 'create' | 'remove' | 'chown' | 'chmod' | 'execute' | 'lookup';
   readonly path: string;
   readonly uid: number;
-  /** The file whose rights have decided. For `create` and `remove` it is the folder. */
+  /** The file whose rights have decided. For `create` and `remove` it is the folder, for `lookup` one above. */
   readonly file: { readonly path: string; readonly uid: number; readonly gid: number; readonly mode: number };
   /** Present if it was refused for this reason: the container's own files are read-only, or those of a mount. */
   readonly readOnly?: 'root' | 'mount';

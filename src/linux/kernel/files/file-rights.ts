@@ -1,5 +1,5 @@
 import type { User } from '../process/capabilities.ts';
-import { may } from '../process/user.ts';
+import { may, rightsOf } from '../process/user.ts';
 import { FileError, type FileSystemNode, type FolderNode, setOwner } from './inodes.ts';
 import { lastStep, type Step } from './walk-path.ts';
 
@@ -8,16 +8,19 @@ export const mayWrite = 2;
 
 /** True if the user may do what only the owner of a node may. */
 export function owns(user: User, node: FileSystemNode): boolean {
-  return user.uid === (node.uid ?? 0) || may(user, 'FOWNER');
+  return isOwner(user, node) || may(user, 'FOWNER');
 }
+
+const isOwner = (user: User, node: FileSystemNode): boolean =>
+  user.uid === (node.uid ?? 0) || ('isOwnedByAll' in node && node.isOwnedByAll === true);
 
 /** Throws EACCES if the user may not read or write a node. Linux: inode_permission. */
 export function checkRights(user: User, { node, readOnly }: Pick<Step, 'node' | 'readOnly'>, access: number): void {
   if (may(user, 'DAC_OVERRIDE') || (node.kind !== 'file' && node.kind !== 'folder')) return;
-  if (access === mayRead && may(user, 'DAC_READ_SEARCH')) return;
+  const onlyReads = node.kind === 'folder' ? (access & mayWrite) === 0 : access === mayRead;
+  if (onlyReads && may(user, 'DAC_READ_SEARCH')) return;
   if (readOnly && access === mayWrite) throw new FileError('EROFS');
-  const shift = user.uid === (node.uid ?? 0) ? 6 : user.groups.includes(node.gid ?? 0) ? 3 : 0;
-  if (((node.mode >> shift) & access) !== access) throw new FileError('EACCES');
+  if ((rightsOf(user, node) & access) !== access) throw new FileError('EACCES');
 }
 
 /** Checks the folder that contains a node. In a folder like /tmp, everybody removes only their own files. */
@@ -46,6 +49,8 @@ export function mayChangeOwner(
 ): boolean {
   const { uid: oldUid = 0, gid: oldGid = 0 } = node;
   const staysOwn =
-    user.uid === oldUid && (uid ?? oldUid) === oldUid && [oldGid, ...user.groups].includes(gid ?? oldGid);
+    isOwner(user, node) &&
+    [oldUid, user.uid].includes(uid ?? oldUid) &&
+    [oldGid, ...user.groups].includes(gid ?? oldGid);
   return staysOwn || may(user, 'CHOWN');
 }

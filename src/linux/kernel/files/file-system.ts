@@ -17,7 +17,7 @@ import {
   specialFileError,
   unlessFileError,
 } from './inodes.ts';
-import { rootUser } from '../process/user.ts';
+import { may, rootUser } from '../process/user.ts';
 import type { Volume } from './volume.ts';
 import { lastStep, type MountPoint, pathLengthMax, type Step, walk, walkTo } from './walk-path.ts';
 
@@ -58,6 +58,8 @@ export class FileSystem {
   /** Called for each lookup, so it must be cheap. */
   onAccess: ((access: FileAccess, path: string) => void) | undefined;
   onRefusal: ((refusal: FileRefusal) => void) | undefined;
+  /** The folders for which `startOf` has made an exception. */
+  hiddenWorkingFolders: Set<string> | undefined;
   private readonly nowMs: () => number;
 
   constructor(root: Volume, mounts: ReadonlyMap<string, MountPoint> = new Map(), nowMs = () => 0) {
@@ -74,6 +76,28 @@ export class FileSystem {
       onAccess: this.onAccess,
       onRefusal: this.onRefusal,
     });
+  }
+
+  /** True if a folder on the way to a path lacks `x` for the user. It reports no access. */
+  isHidden(path: string): boolean {
+    if (may(this.user, 'DAC_OVERRIDE')) return false;
+    const unobserved = Object.create(this, { onAccess: {}, onRefusal: {}, mapPath: {} }) as FileSystem;
+    try {
+      walk(unobserved, path, true);
+      return false;
+    } catch (error) {
+      return error instanceof FileError && error.code === 'EACCES';
+    }
+  }
+
+  /**
+   * What to put before a relative path. A user who can't reach the working folder, such as /root/app, may still use what
+   * is in it. The result then ends with `/.`, and paths that begin with it skip the rights of the folders above.
+   */
+  startOf(workingFolder: string): string {
+    if (!this.isHidden(workingFolder)) return workingFolder;
+    (this.hiddenWorkingFolders ??= new Set()).add(workingFolder);
+    return `${workingFolder}/.`;
   }
 
   /** Returns the node at a path, or undefined if it does not exist. `follow` says if a link at the end is followed. */
@@ -100,8 +124,10 @@ export class FileSystem {
 
   /** The names in a folder, sorted by their bytes. */
   list(path: string): readonly string[] {
-    const { node, path: realPath, mounts } = lastStep(walkTo(this, path, true));
+    const folder = lastStep(walkTo(this, path, true));
+    const { node, path: realPath, mounts } = folder;
     if (node.kind !== 'folder') throw new FileError('ENOTDIR');
+    this.checkUse('read', folder);
     this.onAccess?.('listed', realPath);
     const names = new Set(node.entries.keys());
     const below = realPath === '/' ? '/' : `${realPath}/`;
@@ -138,6 +164,8 @@ export class FileSystem {
     options: {
       readonly write: boolean;
       readonly create?: boolean;
+      /** Throws EEXIST if a program of the computer creates the file in the same moment. */
+      readonly isExclusive?: boolean;
       readonly truncate?: boolean;
       readonly mode?: number | undefined;
     },
@@ -146,9 +174,15 @@ export class FileSystem {
     if (steps === undefined) {
       if (options.create !== true) throw new FileError('ENOENT');
       if (path.endsWith('/')) throw new FileError('EISDIR');
-      steps = this.create(path, (volume, folder) =>
-        giveTo(this.user, createFileNode(volume, new Uint8Array(0), options.mode ?? 0o644, this.nowMs()), folder),
-      );
+      try {
+        steps = this.create(path, (volume, folder) =>
+          giveTo(this.user, createFileNode(volume, new Uint8Array(0), options.mode ?? 0o644, this.nowMs()), folder),
+        );
+      } catch (error) {
+        const hasLostRace = error instanceof FileError && error.code === 'EEXIST';
+        if (!hasLostRace || options.isExclusive === true) throw error;
+        return this.open(path, { ...options, create: false });
+      }
     } else this.checkUse(options.write ? 'write' : 'read', lastStep(steps));
     const last = lastStep(steps);
     this.onAccess?.('opened', last.path);
@@ -296,7 +330,12 @@ export class FileSystem {
     if (target !== undefined && lastStep(target).isMountPoint) throw new FileError('EBUSY');
     if (last.volume.move !== undefined && lastStep(goal).volume.move !== undefined) {
       const [folder, newFolder] = [ownFolderAt(source.slice(0, -1)), ownFolderAt(goal)];
-      return last.volume.move(folder, last.name, newFolder, baseName(to));
+      if (target === undefined) this.checkUse('create', lastStep(goal), to);
+      else this.checkRemoval(target);
+      last.volume.move(folder, last.name, newFolder, baseName(to));
+      this.onAccess?.('found', to);
+      if (last.node.kind !== 'folder') this.onAccess?.('created', joinPath(lastStep(goal).path, baseName(to)));
+      return this.onAccess?.('removed', last.path);
     }
     last.volume.demandRoom(); // once, so that no refusal comes between the steps below
     if (target !== undefined) {

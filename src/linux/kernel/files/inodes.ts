@@ -28,6 +28,10 @@ export interface FileNode {
   readAt?(position: number, bytesMax: number): Uint8Array;
   /** Set if two nodes may stand for one file. It is then the same in both. */
   readonly identity?: string;
+  /** Only for a file of the computer. It changes when the file does. */
+  readonly version?: string;
+  /** True for a file of a bind mount that no container has created or given away. Each user counts as its owner. */
+  readonly isOwnedByAll?: boolean;
   /** Only for a file of the computer: opens it. The result stays this file after a rename or a removal. */
   hold?(mode: OpenMode): FileNode;
   /** Closes a result of `hold`. */
@@ -37,7 +41,7 @@ export interface FileNode {
 }
 
 /** What a file is opened for. All but `read` create it, `write` empties it, and `update` only writes. */
-export type OpenMode = 'read' | 'write' | 'update' | 'append' | 'read-write';
+export type OpenMode = 'read' | 'write' | 'update' | 'append' | 'read-write' | 'read-append';
 
 export interface FolderNode {
   readonly kind: 'folder';
@@ -45,6 +49,8 @@ export interface FolderNode {
   modifiedAtMs: number;
   uid?: number;
   gid?: number;
+  /** As for a file. */
+  readonly isOwnedByAll?: boolean;
   readonly entries: FolderEntries;
   readonly owner: object | undefined;
 }
@@ -131,7 +137,7 @@ export const limitError = (limit: string, code: FileErrorCode = 'ENOSPC'): FileE
 
 /** The error for a use of a `special` device. Opening one could block the whole terminal. */
 export const specialFileError = (): FileError =>
-  new FileError('ENXIO', "This terminal can't use a named pipe, socket or device of the computer");
+  new FileError('ENXIO', "The lab can't use a named pipe, socket or device of the computer");
 
 const noBytes = new Uint8Array(0);
 
@@ -200,6 +206,8 @@ let lastContentNumber = 0;
 
 /** A short text that changes when a file's content changes. It does not read the content. */
 export function contentStamp(node: FileNode): string {
+  const { version } = node;
+  if (version !== undefined) return version;
   const data = node.generate?.() ?? node.data;
   if (!contentNumbers.has(data)) contentNumbers.set(data, ++lastContentNumber);
   // Only a volume changes bytes in their place.

@@ -1,3 +1,5 @@
+import { maySearch } from '../process/user.ts';
+import { describeRefusal } from './file-refusal.ts';
 import type { FileSystem } from './file-system.ts';
 import { FileError, type FileSystemNode, limitError } from './inodes.ts';
 import { joinPath } from './path.ts';
@@ -39,11 +41,17 @@ export function walk(files: FileSystem, path: string, follow: boolean): Step[] |
   if (todo.length > depthMax) throw limitError(`a path may have ${depthMax} parts`, 'ENAMETOOLONG');
   let partsLeft = 2 * depthMax;
   let linksFollowed = 0;
+  // The way to a working folder is not checked, because Linux begins there.
+  const checkedParts = todo.length - partsOfWorkingFolder(files, path);
+  let isChecked = false;
   for (let name = todo.pop(); name !== undefined; name = todo.pop()) {
     if (partsLeft-- === 0) throw new FileError('ELOOP');
     const parent = lastStep(steps);
     if (parent.node.kind !== 'folder') throw new FileError('ENOTDIR');
-    if (name === '' || name === '.') continue;
+    isChecked ||= todo.length < checkedParts;
+    if (name === '') continue;
+    if (isChecked && !maySearch(files.user, parent.node)) refuseLookup(files, path, parent);
+    if (name === '.') continue;
     if (name === '..') {
       if (steps.length > 1) steps.pop();
       continue;
@@ -74,6 +82,19 @@ export function walk(files: FileSystem, path: string, follow: boolean): Step[] |
   }
   files.onAccess?.('found', path);
   return steps;
+}
+
+/** How many parts of a path from `FileSystem.startOf` lead to the working folder. For other paths, none. */
+function partsOfWorkingFolder({ hiddenWorkingFolders }: FileSystem, path: string): number {
+  for (const folder of hiddenWorkingFolders ?? [])
+    if (`${path}/`.startsWith(`${folder}/./`)) return folder.split('/').length;
+  return 0;
+}
+
+function refuseLookup(files: FileSystem, path: string, folder: Step): never {
+  const refusal = describeRefusal({ operation: 'lookup', path }, files.user, folder);
+  if (refusal !== undefined) files.onRefusal?.(refusal);
+  throw new FileError('EACCES');
 }
 
 /** Like walk, but throws ENOENT if the path does not exist. */

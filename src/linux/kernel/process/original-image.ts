@@ -8,8 +8,10 @@ export type OriginalCommand = { readonly movedTo: string } | { readonly program:
 export interface OriginalImage {
   /** True if it has /usr/share/zoneinfo. */
   hasTimeZones(process: Process): boolean;
-  /** True if it lacks ps, top and the other commands of procps. */
-  lacksProcps(process: Process): boolean;
+  /** True if it has no command at an absolute path where the container has a program of the lab. */
+  lacksCommand(system: System, path: string): boolean;
+  /** True if this package of the distribution was added to its base. */
+  hasPackage(system: System, name: string): boolean;
   /** The command that it has at an absolute path where the container has no file. */
   findCommand(system: System, path: string): OriginalCommand | undefined;
   hasBashAsSh(process: Process): boolean;

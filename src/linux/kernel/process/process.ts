@@ -1,10 +1,10 @@
 import {
+  programDifferences,
   concatBytes,
   createDeferred,
   decodeText,
   encodeText,
   messageOf,
-  serverText,
   StreamClosedError,
 } from '../../../base/index.ts';
 import { FileError } from '../files/inodes.ts';
@@ -221,12 +221,7 @@ export class Process {
   survivesUnhandled(name: SignalName): boolean {
     this.unhandledSignal = name;
     if (this.ignoresUnhandledSignals) return true;
-    if (this.isInit && name === 'TERM')
-      this.system.noteDifference(
-        serverText(
-          'PID 1 has no handler for SIGTERM, and the lab ended it at once. On a real cluster this would take the whole grace period, and end with SIGKILL. Handle the signal, or start the program with tini.',
-        ),
-      );
+    if (this.isInit && name === 'TERM') this.system.noteDifference(programDifferences.quickEnd().text);
     return false;
   }
 
@@ -441,7 +436,9 @@ export class Process {
 
   /** Makes a path absolute, starting from the working folder. */
   path(path: string): string {
-    return path.startsWith('/') ? path : path === '' ? '' : resolveFrom(this.workingFolder, path);
+    if (path.startsWith('/') || path === '') return path;
+    const start = this.system.startOf(this.workingFolder);
+    return start === this.workingFolder ? resolveFrom(start, path) : `${start}/${path}`;
   }
 
   variable(name: string): string | undefined {

@@ -32,6 +32,7 @@ import { asOwner } from './run-child.ts';
 import type { SignalName } from './signals.ts';
 import { type SteadyUse, Usage } from './usage.ts';
 import type { TypedPathVerdict } from './typed-path.ts';
+import { maySearch } from './user.ts';
 
 /**
  * The first line of an executable that is a program of the lab: `#!drydock NAME`. Such a file can be copied and
@@ -222,6 +223,12 @@ export class System {
     const { mountPaths } = this.spec;
     if (mountPaths === undefined) return true;
     return mountPaths.some((mounted) => `${mounted}/`.startsWith(`${path}/`) || `${path}/`.startsWith(`${mounted}/`));
+  }
+
+  /** See `FileSystem.startOf`. A container whose files are not made yet works in its root. */
+  startOf(workingFolder: string): string {
+    const isContainer = this.spec.profile.limits === 'cgroup';
+    return isContainer && this.fileSystem !== undefined ? this.files.startOf(workingFolder) : workingFolder;
   }
 
   nowMs(): number {
@@ -424,7 +431,7 @@ export class System {
       return { ...found, program: this.spec.wrapMappedProgram?.(name, found.program) ?? found.program };
     }
     if (name.includes('/'))
-      return this.loadExecutable(name.startsWith('/') ? name : joinPath(workingFolder, name), args, 0);
+      return this.loadExecutable(name.startsWith('/') ? name : joinPath(this.startOf(workingFolder), name), args, 0);
     if (name === '') return { error: 'not found' };
     const path = this.findInPath(name, searchPath, workingFolder);
     if (path !== undefined) return this.loadExecutable(path, args, 0);
@@ -448,14 +455,14 @@ export class System {
 
   /** Like findInPath, for a file that need not be executable. */
   findFileInPath(name: string, searchPath: string | undefined, workingFolder: string): string | undefined {
-    return candidatesOf(name, searchPath, workingFolder).find((path) => this.tryFind(path)?.kind === 'file');
+    return candidatesOf(name, searchPath, workingFolder).find((path) => this.findCommandFile(path)?.kind === 'file');
   }
 
   /** Returns the path of a command, like which(1). It hides the lab's gaps, so that scripts use their fallbacks. */
   findInPath(name: string, searchPath: string | undefined, workingFolder: string): string | undefined {
     const candidates = candidatesOf(this.spec.mapCommandName?.(name) ?? name, searchPath, workingFolder);
     const file = candidates.find((path) => {
-      const node = this.tryFind(path);
+      const node = this.findCommandFile(path);
       return node?.kind === 'file' && (node.mode & 0o111) !== 0;
     });
     const worksWithoutFile = (path: string): boolean => {
@@ -465,8 +472,17 @@ export class System {
     return file ?? candidates.findLast(worksWithoutFile);
   }
 
-  private loadExecutable(path: string, args: readonly string[], depth: number): FindResult {
+  /** Like tryFind, but it hides the lab's programs that the original image lacks. */
+  private findCommandFile(path: string): FileSystemNode | undefined {
     const node = this.tryFind(path);
+    if (node?.kind !== 'file' || this.spec.missingCommandHint) return node;
+    const isHidden = this.host.originalImage?.lacksCommand(this, path) && firstLine(node).startsWith(programMark);
+    return isHidden ? undefined : node;
+  }
+
+  private loadExecutable(path: string, args: readonly string[], depth: number): FindResult {
+    const node = this.findCommandFile(path);
+    if (node === undefined && this.filesIfMade && this.files.isHidden(path)) return { error: 'permission denied' };
     if (node === undefined) return this.findOriginal(path, args, depth) ?? { error: 'no such file' };
     if (node.kind === 'folder') return { error: 'is a directory' };
     if (node.kind !== 'file' || (node.mode & 0o111) === 0) {
@@ -508,7 +524,7 @@ export class System {
   /** What is at a path, if the user can reach it. */
   tryFind(path: string): FileSystemNode | undefined {
     if (this.fileSystem === undefined && !this.hasMountNear(path)) {
-      const node = findInImage(this.spec.imageRoot, path);
+      const node = findInImage(this.spec.imageRoot, path, this.spec.user);
       if (node !== 'unsure') return node;
     }
     try {
@@ -531,12 +547,12 @@ function firstLine(node: FileNode): string {
   return line;
 }
 
-/** Finds a path in an image. Returns 'unsure' if there is a link on the way. */
-export function findInImage(root: FolderNode, path: string): FileSystemNode | undefined | 'unsure' {
+/** Finds a path in an image. Returns 'unsure' if there is a link on the way, or a folder that stops the user. */
+export function findInImage(root: FolderNode, path: string, user?: User): FileSystemNode | undefined | 'unsure' {
   let node: FileSystemNode = root;
   for (const part of path.split('/')) {
     if (part === '' || part === '.') continue;
-    if (part === '..' || node.kind !== 'folder') return 'unsure';
+    if (part === '..' || node.kind !== 'folder' || (user && !maySearch(user, node))) return 'unsure';
     const next: FileSystemNode | undefined = node.entries.get(part);
     if (next === undefined) return undefined;
     if (next.kind === 'link') return 'unsure';

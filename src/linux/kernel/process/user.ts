@@ -1,6 +1,6 @@
 import { decodeText } from '../../../base/index.ts';
 import { capabilitiesOf, type Capability, defaultCapabilities, type Privileges, type User } from './capabilities.ts';
-import { fileBytes, type FolderNode, nodeBelow } from '../files/inodes.ts';
+import { fileBytes, type FileNode, type FolderNode, nodeBelow } from '../files/inodes.ts';
 
 /** The numbers that a pod asks for. */
 export interface RunAs {
@@ -16,6 +16,25 @@ export const rootUser: User = { uid: 0, gid: 0, groups: [0], home: '/root', capa
 export function may(user: User, capability: Capability): boolean {
   return user.uid === 0 && user.capabilities.includes(capability);
 }
+
+/** The three bits of a mode that apply to a user: the owner's, the group's, or those of all others. */
+export function rightsOf(user: User, node: FileNode | FolderNode): number {
+  const isOwner = user.uid === (node.uid ?? 0) || node.isOwnedByAll === true;
+  const shift = isOwner ? 6 : user.groups.includes(node.gid ?? 0) ? 3 : 0;
+  return (node.mode >> shift) & 7;
+}
+
+/** True if a user may look up names in a folder, which its `x` allows. */
+export function maySearch(user: User, folder: FolderNode): boolean {
+  return readsAll(user) || (rightsOf(user, folder) & 1) !== 0;
+}
+
+/** True if a user may read a file that is within reach. */
+export function mayReadFile(user: User, file: FileNode): boolean {
+  return readsAll(user) || (rightsOf(user, file) & 4) !== 0;
+}
+
+const readsAll = (user: User): boolean => may(user, 'DAC_OVERRIDE') || may(user, 'DAC_READ_SEARCH');
 
 /** True if a user may send signals to the processes of another one. */
 export function maySignal(user: User, other: User): boolean {

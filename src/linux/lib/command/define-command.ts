@@ -1,6 +1,7 @@
 import { serverText } from '../../../base/index.ts';
 import type { Process, Program } from '../../kernel/process/process.ts';
 import { hasBusybox, programName, warnOfFlag } from '../error-messages.ts';
+import { AppletFlagError, appletLacks, checkAppletFlag } from './busybox.ts';
 import { type Command, parseCommandLine } from './command.ts';
 import { type Flags, notSimulatedIn, operands, readFlags } from './flag.ts';
 import { helpOf } from './help.ts';
@@ -28,7 +29,7 @@ export function defineCommand<F extends Flags>(typed: ProgramCommand<F>): Descri
   const program: Program = (process) => {
     const refuse = (error: unknown): Promise<number> => {
       if (!(error instanceof UsageError)) throw error;
-      return command.refuse?.(process, error.message) ?? refuseAsGetopt(process, error.message, command);
+      return command.refuse?.(process, error.message) ?? refuseAsGetopt(process, error, command);
     };
     try {
       const result = invoke(process, command);
@@ -50,7 +51,11 @@ export const commandOf = async (program: DescribedProgram): Promise<Command | un
 
 function invoke(process: Process, root: Command): ReturnType<Program> {
   const { command, path, line } = parseCommandLine(root, process.args.slice(1), process);
-  if (line === 'help') return process.print(helpOf([programName(process), ...path].join(' '), command)).then(() => 0);
+  if (line === 'help') {
+    const name = [programName(process), ...path].join(' ');
+    return process.print(helpOf(name, command, (spelling) => !appletLacks(process, spelling))).then(() => 0);
+  }
+  for (const { option, spelling } of line) if (option !== undefined) checkAppletFlag(process, spelling);
   for (const spelling of notSimulatedIn(line)) warnOfFlag(process, spelling);
   return command.run(process, readFlags(command.flags ?? {}, line), operands.read(line));
 }
@@ -58,11 +63,13 @@ function invoke(process: Process, root: Command): ReturnType<Program> {
 /** Reports a wrong command line as busybox and coreutils do. */
 function refuseAsGetopt(
   process: Process,
-  message: string,
+  error: UsageError,
   { usageExitCode: code = 1 }: ProgramCommand,
 ): Promise<number> {
   const [name, isBusybox] = [programName(process), hasBusybox(process)];
-  const isTyped = process.file(2)?.terminal !== undefined && message.startsWith('unrecognized');
+  const { message } = error;
+  const isUnknown = message.startsWith('unrecognized') && !(error instanceof AppletFlagError);
+  const isTyped = process.file(2)?.terminal !== undefined && isUnknown;
   const hint = isTyped
     ? serverText("\nThis is the lab's own {0}, which has only the common options. See {0} --help.", name)
     : '';

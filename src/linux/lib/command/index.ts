@@ -1,3 +1,4 @@
+export { checkAppletFlag } from './busybox.ts';
 export { type Command, findSubcommand, optionsBySpelling, parseCommandLine } from './command.ts';
 export { commandOf, defineCommand, defineSubcommand, type DescribedProgram, wrapProgram } from './define-command.ts';
 export * as flag from './flag.ts';

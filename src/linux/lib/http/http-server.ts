@@ -62,6 +62,8 @@ export interface HttpResponse {
   readonly tunnel?: ByteDuplex | undefined;
   /** Closes the connection after this response, even if the client wants to keep it. */
   readonly endsConnection?: boolean;
+  /** The server sends nothing, and closes the connection. */
+  readonly isUnsent?: boolean;
   /** Called when the response is over, however it ends. */
   readonly close?: (() => void) | undefined;
 }
@@ -224,9 +226,14 @@ async function serveConnection(
         response = options.errorResponse(error.status);
         keepAlive = false;
       }
-      if (life.hasClientLeft) {
+      if (life.hasClientLeft || response.isUnsent === true) {
         response.close?.();
-        options.onServed?.(request, { status: clientLeftStatus }, 0, connection.remoteIp);
+        options.onServed?.(
+          request,
+          life.hasClientLeft ? { status: clientLeftStatus } : response,
+          0,
+          connection.remoteIp,
+        );
         break;
       }
       // HTTP/1.0 has no chunks: the end of the connection is the end of the body.

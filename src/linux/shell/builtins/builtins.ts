@@ -23,15 +23,18 @@ import { builtin, command, type } from './type-command.ts';
 import { evaluate, exportVariables, setOptions, shift, unset } from './variables.ts';
 import { defineBuiltin } from './define-builtin.ts';
 
-const test: Builtin = (shell, args) =>
-  args.slice(2, args[0] === '[' ? -2 : -1).includes('==') && shell.lacks('==')
-    ? shell.complain(`${args[0]}: ${args[1]}: unexpected operator`, 2)
-    : runTest(
-        shell.process,
-        args,
-        (message) => shell.complain(message, 2),
-        (name) => shell.parameter(name) !== undefined,
-      );
+const test: Builtin = (shell, args) => {
+  const words = args.slice(1, args[0] === '[' ? -1 : undefined);
+  const lacksEquals = words.slice(1, -1).includes('==') && shell.lacks('==');
+  const lacksIsSet = words.length === 2 && words[0] === '-v' && shell.lacks('test -v');
+  if (lacksEquals || lacksIsSet) return shell.complain(`${args[0]}: ${args[1]}: unexpected operator`, 2);
+  return runTest(
+    shell.process,
+    args,
+    (message) => shell.complain(message, 2),
+    (name) => shell.parameter(name) !== undefined,
+  );
+};
 
 const exec = defineBuiltin({
   summary: 'Replace the shell with a program. Without one, keep the redirections',

@@ -34,7 +34,7 @@ export const pwd = defineBuiltin({
   async run(shell, { links }) {
     const { process } = shell;
     const { workingFolder, system } = process;
-    return printResult(process, links === 'resolve' ? system.files.get(workingFolder).path : workingFolder);
+    return printResult(process, links === 'resolve' ? system.files.get(system.startOf(workingFolder)).path : workingFolder);
   },
 });
 
@@ -104,9 +104,10 @@ async function changeFolder(shell: Shell, command: string, wanted: string, resol
     const beforeDots = /^(.*?)\/\.\.(?:\/|$)/s.exec(wanted)?.[1];
     if (beforeDots !== undefined && shell.flavor === 'bash')
       files.get(`${resolvePath(shell.process.workingFolder, beforeDots)}/`);
-    const found = files.get(resolvesLinks ? shell.process.path(wanted || '.') : path);
+    const isPhysical = resolvesLinks || files.isHidden(path); // a relative path may still lead there
+    const found = files.get(isPhysical ? shell.process.path(wanted || '.') : path);
     if (found.node.kind !== 'folder') throw new FileError('ENOTDIR');
-    if (found.volume.move !== undefined) files.checkAccess(found.path, 1);
+    files.checkAccess(isPhysical ? shell.process.path(wanted || '.') : path, 1);
     if (resolvesLinks) path = found.path;
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

@@ -1,6 +1,7 @@
 import { serverText } from '../../../base/index.ts';
 import { printText } from '../../lib/output.ts';
 import { createArray } from '../arrays.ts';
+import { ShellError } from '../errors.ts';
 import type { Builtin, Shell } from '../shell.ts';
 import { warnOfFlag } from '../../lib/error-messages.ts';
 import { defineBuiltin } from './define-builtin.ts';
@@ -18,6 +19,9 @@ export const declare = (command: 'declare' | 'typeset' | 'local'): Builtin =>
     async run(shell, _flags, args) {
       const flags = args.filter((arg) => arg.startsWith('-')).join('');
       const operands = args.filter((arg) => !/^[-+]/.test(arg));
+      const attribute = args.find((arg) => /^[-+][a-zA-Z]/.test(arg));
+      if (attribute !== undefined && command === 'local' && shell.lacks('attributes of local'))
+        throw new ShellError(`local: ${attribute}: bad variable name`);
       if (/[nlu]/.test(flags))
         return shell.complain(serverText("{0}: the lab's shell has no -n, -l or -u", command), 2);
       const wrong = args.find((arg) => /^[-+]/.test(arg) && !/^(?:--|-[aAfFgiIprtx]+|\+[aAgilnrtux]+)$/.test(arg));

@@ -1,4 +1,4 @@
-import { flag } from '../../lib/command/index.ts';
+import { flag, UsageError } from '../../lib/command/index.ts';
 import { parseSignal } from '../../kernel/process/signals.ts';
 import { runKill } from '../../commands/kill.ts';
 import { printText } from '../../lib/output.ts';
@@ -79,6 +79,10 @@ export const kill = defineBuiltin({
   details: 'The default is TERM. kill -l lists the signals.',
   syntax: 'operands',
   async run(shell, _flags, args) {
+    const [first = '', second = ''] = args;
+    const hasPrefix = /^-SIG/.test(first) || (first === '-s' && /^SIG/.test(second));
+    if (hasPrefix && shell.lacks('SIG in names of signals'))
+      throw new UsageError(first === '-s' ? `invalid signal number or name: ${second}` : 'illegal option -S');
     const targets: string[] = [];
     let status = 0;
     for (const arg of args) {

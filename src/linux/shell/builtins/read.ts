@@ -63,12 +63,9 @@ export const read = defineBuiltin({
     isSilent: bashFlags.s,
     arrayName: bashFlags.a,
     how: readingFlags,
-    extensions: flag.inOrder(bashFlags),
     edit: flag.noEffect('-e', 'the terminal already lets the user edit the line'),
   },
-  async run(shell, { prompt, isSilent, arrayName, how, extensions }, operands) {
-    const lacking = extensions.find(({ name }) => shell.lacks(`read -${name}`));
-    if (lacking !== undefined) throw new UsageError(`illegal option -${lacking.name}`);
+  async run(shell, { prompt, isSilent, arrayName, how }, operands) {
     if (operands.length === 0 && shell.lacks('read without a name')) throw new UsageError('arg count');
     const names = operands.length === 0 ? ['REPLY'] : operands;
     const keyboard = shell.process.file(how.descriptor)?.terminal;

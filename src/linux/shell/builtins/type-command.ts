@@ -20,6 +20,7 @@ interface Meaning {
 export const type = defineBuiltin({
   summary: 'Say what a name means as a command',
   usage: 'NAME...',
+  rewrite: (args, shell) => (/^-\w/.test(args[0] ?? '') && shell.lacks('options of type') ? ['--', ...args] : args),
   flags: {
     all: flag.boolean('-a', 'Each meaning, not only the first'),
     onlyKind: flag.boolean('-t', 'Only its kind, such as alias or file'),

@@ -2,7 +2,7 @@
 // - While more than 4 GiB are free, at most 16 MiB are reserved.
 // - A save frees its reserved room just before it writes. A program that goes on filling the disk can take it in that
 //   moment.
-// - Nothing is reserved on another disk that has a mounted folder, or on the site. There, writes fail from the moment
+// - Nothing is reserved for a bind mount, which writes at once, or on the site. There, writes fail from the moment
 //   the lab sees that the room is gone.
 // - A Docker container's output is never refused. The logs and states of all containers share 2 MiB of the reserve.
 import { type Disposable, Emitter, encodeText, messageOf, toDisposable } from '../../../base/index.ts';

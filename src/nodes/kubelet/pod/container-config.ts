@@ -1,4 +1,4 @@
-import { strictInitIn } from '../../../base/index.ts';
+import { differenceReason, strictInitIn } from '../../../base/index.ts';
 import type { Container } from '../../../kubernetes/api/index.ts';
 import type { ContainerConfig, ImageState } from '../../containers/index.ts';
 import { hostPathOf } from '../volumes/host-path.ts';
@@ -47,8 +47,8 @@ export async function containerConfig(
   // The user of the real image is unknown.
   if (lenient === undefined || placeholder === undefined) verifyRunAsNonRoot(pod, spec, image.user);
   if (attempt === 0)
-    for (const message of labDifferences(pod, spec, image.user))
-      owner.tell('Normal', 'LabDifference', message, spec.name);
+    for (const { text } of labDifferences(pod, spec, image.user))
+      owner.tell('Normal', differenceReason, text, spec.name);
   const user = runAs(pod, spec);
   const privileges = privilegesOf(spec);
   const target = pod.spec.ephemeralContainers?.find(({ name }) => name === spec.name)?.targetContainerName;

@@ -1,3 +1,4 @@
+import { restartsAfter } from './restart-policy.ts';
 import { formatDuration } from '../../../formats/index.ts';
 import type { Pod } from '../../../kubernetes/api/index.ts';
 import { backoffEndMs, nextBackoff, relistMs } from './crash-and-pull-backoff.ts';
@@ -72,7 +73,7 @@ export class ContainerWorker {
           container.newestRun = input.run;
           container.hasRun = true;
           container.restartCount = container.attempt;
-          if (!this.shouldRestart(container, false)) {
+          if (!this.shouldRestart(container, input.run)) {
             container.phase = { type: 'exited', run: input.run };
             return this.effects.tellStatus();
           }
@@ -117,7 +118,7 @@ export class ContainerWorker {
     const run = phase.type === 'exited' ? phase.run : diedAtStart ? container.newestRun : undefined;
     if (run !== undefined) {
       const succeeded = run.exitCode === 0;
-      if (!this.shouldRestart(container, succeeded))
+      if (!this.shouldRestart(container, run))
         return { state: succeeded || container.kind === 'ephemeral' ? 'done' : 'failed' };
       const retryAtMs = this.crashRetryAtMs(container, run, nowMs);
       if (retryAtMs !== undefined && nowMs < retryAtMs)
@@ -148,7 +149,7 @@ export class ContainerWorker {
         container.kind !== 'main' ||
         (container.phase.type === 'exited' &&
           container.operation === 'none' &&
-          !this.shouldRestart(container, container.phase.run.exitCode === 0)),
+          !this.shouldRestart(container, container.phase.run)),
     );
   }
 
@@ -252,12 +253,10 @@ export class ContainerWorker {
     return retryAtMs;
   }
 
-  private shouldRestart(container: ContainerFacts, succeeded: boolean): boolean {
+  private shouldRestart(container: ContainerFacts, { exitCode = 1 }: { readonly exitCode?: number }): boolean {
     if (container.kind === 'ephemeral') return false;
     if (container.kind === 'sidecar' || container.isReplaced) return true;
-    const policy = this.worker.pod.spec.restartPolicy ?? 'Always';
-    if (container.kind === 'init') return !succeeded && policy !== 'Never';
-    return policy === 'Always' || (policy === 'OnFailure' && !succeeded);
+    return restartsAfter(this.worker.pod, container, exitCode);
   }
 
   private resetProbes(container: ContainerFacts): void {

@@ -1,5 +1,5 @@
 import type { CoveredFile } from '../../../kubernetes/api/index.ts';
-import { type FileSystemNode, type FolderNode, nodeBelow } from '../../../linux/kernel/index.ts';
+import { type FileSystemNode, type FolderNode, nodeBelow, unlessFileError } from '../../../linux/kernel/index.ts';
 
 const filesMax = 48;
 /** Of a folder of the base image, or of packages. */
@@ -24,7 +24,8 @@ export function findCoveredFiles(
     if (covered.size === filesMax) break;
     const [mountPath, root] = innerFirst.find(([each]) => `${path}/`.startsWith(`${each}/`)) ?? [];
     if (mountPath === undefined || root === undefined || covered.has(path)) continue;
-    const state = compare(nodeBelow(image, path), nodeIn(root, path.slice(mountPath.length)));
+    // The computer may refuse a file of a bind mount.
+    const state = unlessFileError(() => compare(nodeBelow(image, path), nodeIn(root, path.slice(mountPath.length))));
     const isBuilt = index < built.length;
     if (state === 'absent' || (state && isBuilt)) covered.set(path, { path, mountPath, state, isBuilt });
   }
@@ -39,7 +40,7 @@ export function findCoveredFiles(
   /** A folder that a mount hides as a whole is one entry. */
   function packagesIn(folder: string): readonly string[] {
     const [mountPath = '', root] = innerFirst.find(([each]) => `${folder}/`.startsWith(`${each}/`)) ?? [];
-    return root && nodeIn(root, folder.slice(mountPath.length)) ? entriesOf(folder) : [folder];
+    return root && unlessFileError(() => nodeIn(root, folder.slice(mountPath.length))) ? entriesOf(folder) : [folder];
   }
 }
 

@@ -13,6 +13,7 @@ import {
 } from '../../../kubernetes/api/index.ts';
 import { type ContainerFacts, containerSpec, type PodFacts, terminatedState } from './pod-facts.ts';
 import { resourcesIn } from './resize.ts';
+import { restartsAfter } from './restart-policy.ts';
 
 /**
  * Conditions that the kubelet writes. It keeps all others as they are. Kubernetes: kubelet/types,
@@ -154,12 +155,11 @@ function withTimes(
 
 /** Kubernetes: kubelet_pods.go, getPhase. */
 function podPhase(facts: PodFacts): string {
-  const restartPolicy = facts.pod.spec.restartPolicy ?? 'Always';
+  const hasEnded = (container: ContainerFacts): boolean =>
+    container.phase.type === 'exited' && !restartsAfter(facts.pod, container, container.phase.run.exitCode ?? 1);
   for (const container of facts.containers) {
     if (container.kind === 'init' && !isCompleted(container)) {
-      return facts.isTerminal || (restartPolicy === 'Never' && container.phase.type === 'exited')
-        ? 'Failed'
-        : 'Pending';
+      return facts.isTerminal || hasEnded(container) ? 'Failed' : 'Pending';
     }
     if (container.kind === 'sidecar' && !container.hasRun && !facts.isTerminal) return 'Pending';
   }
@@ -182,9 +182,8 @@ function podPhase(facts: PodFacts): string {
   if (waiting > 0) return facts.isTerminal ? 'Failed' : 'Pending';
   if (running > 0) return 'Running';
   if (facts.isTerminal) return stopped === succeeded ? 'Succeeded' : 'Failed';
-  if (restartPolicy === 'Always') return 'Running';
-  if (stopped === succeeded) return 'Succeeded';
-  return restartPolicy === 'Never' ? 'Failed' : 'Running';
+  if (!facts.containers.every((container) => container.kind !== 'main' || hasEnded(container))) return 'Running';
+  return stopped === succeeded ? 'Succeeded' : 'Failed';
 }
 
 /** Kubernetes: status_manager.go, hasPodInitialized. */

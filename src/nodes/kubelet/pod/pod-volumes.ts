@@ -1,4 +1,4 @@
-import { type Disposable, messageOf, serverText } from '../../../base/index.ts';
+import { differenceReason, podDifferences, type Disposable, messageOf } from '../../../base/index.ts';
 import { quantityValue, type Volume, type VolumeMount } from '../../../kubernetes/api/index.ts';
 import type { Mount } from '../../../linux/kernel/index.ts';
 import { objectReferences } from '../volumes/object-references.ts';
@@ -132,14 +132,7 @@ export class PodVolumes {
       try {
         const next = volumeFiles(volume, this.volumeSources()) ?? live;
         if ((volume.configMap ?? volume.secret) && this.showsUpdates(volume) && !haveSameFiles(live, next))
-          this.owner.tell(
-            'Normal',
-            'LabDifference',
-            serverText(
-              'The files of the volume {0} changed at once. On a real cluster this would take up to a minute or two.',
-              volume.name,
-            ),
-          );
+          this.owner.tell('Normal', differenceReason, podDifferences.quickVolumeUpdate(volume.name).text);
         replaceFiles(live, next);
       } catch (error) {
         if (!(error instanceof VolumeError)) throw error;

@@ -1,5 +1,5 @@
 import { readYaml } from '../../../formats/index.ts';
-import { messageOf, serverText } from '../../../base/index.ts';
+import { type Difference, messageOf, objectDifferences } from '../../../base/index.ts';
 import { type Scheduler, schedulers } from './ipvs-schedulers.ts';
 
 const modes = ['iptables', 'ipvs', 'nftables', 'userspace'] as const;
@@ -45,7 +45,7 @@ export function parseProxyConfig(text: string): ProxyConfig | { readonly problem
 }
 
 /** Where a real kube-proxy would differ. Empty for a file that `parseProxyConfig` refuses. */
-export function proxyConfigWarnings(text: string): readonly string[] {
+export function proxyConfigDifferences(text: string): readonly Difference[] {
   const config = parseProxyConfig(text);
   if ('problem' in config) return [];
   const { ipvs, ...others } = (readYaml(text) ?? {}) as { readonly ipvs?: unknown };
@@ -53,21 +53,10 @@ export function proxyConfigWarnings(text: string): readonly string[] {
   const ignored = [...Object.keys(others), ...ofIpvs.map((key) => `ipvs.${key}`)].filter(
     (field) => !['apiVersion', 'kind', 'mode', 'ipvs.scheduler', 'ipvs.strictARP'].includes(field),
   );
-  const warnings: string[] = [];
-  if (config.mode === 'userspace')
-    warnings.push(
-      serverText(
-        'Kubernetes 1.26 removed the mode userspace. On a real cluster this would keep kube-proxy from starting.',
-      ),
-    );
-  if (ignored.length > 0)
-    warnings.push(
-      serverText(
-        "The lab's kube-proxy ignores {0}. On a real cluster this would take effect after a restart, if the name is right.",
-        ignored.join(', '),
-      ),
-    );
-  return warnings;
+  return [
+    ...(config.mode === 'userspace' ? [objectDifferences.userspaceProxy()] : []),
+    ...(ignored.length > 0 ? [objectDifferences.proxySettings(ignored.join(', '))] : []),
+  ];
 }
 
 function unsupported(field: string, value: unknown, supported: readonly string[]) {

@@ -6,7 +6,7 @@ export {
   defaultProxyConfigText,
   type ProxyConfig,
   parseProxyConfig,
-  proxyConfigWarnings,
+  proxyConfigDifferences,
 } from './config.ts';
 export * from './kube-proxy.ts';
 export { emptyRuleTable, type RuleTable, updateRuleTable } from './rule-table.ts';

@@ -9,6 +9,7 @@ const openFlags = {
   update: O_WRONLY,
   append: O_WRONLY | O_APPEND,
   'read-write': O_RDWR,
+  'read-append': O_RDWR | O_APPEND,
 };
 
 /** How often this process has each file open, by its identity. */
@@ -74,6 +75,7 @@ export function fail(code: string): never {
 function toEntry(file: string, facts: fs.BigIntStats, isWindows: boolean): DirectEntry {
   const kind = facts.isFile() ? 'file' : facts.isDirectory() ? 'folder' : facts.isSymbolicLink() ? 'link' : 'other';
   const bits = Number(facts.mode) & 0o7777;
+  const identity = identityOf(file, facts, isWindows);
   return {
     kind,
     ...(kind === 'other' && {
@@ -81,7 +83,10 @@ function toEntry(file: string, facts: fs.BigIntStats, isWindows: boolean): Direc
     }),
     sizeBytes: Number(facts.size),
     modifiedAtMs: Number(facts.mtimeMs),
-    identity: identityOf(file, facts, isWindows),
+    identity,
+    // Linux gives the number of a removed file to the next one. Other systems don't, and let the time of birth change.
+    lastingIdentity: process.platform === 'linux' ? `${identity}:${facts.birthtimeNs}` : identity,
+    version: `${identity} ${facts.size} ${facts.mtimeNs} ${facts.ctimeNs}`,
     linkCount: Number(facts.nlink),
     owner: `${facts.uid}:${facts.gid}`,
     get mode() {

@@ -11,16 +11,19 @@ const unsafeOnWindows = /[\\:*?"<>|]|[. ]$|^(?:con|prn|aux|nul|conin\$|conout\$|
 
 /**
  * Opens a folder of the computer. `additions` are files and folders elsewhere, by the names that they have in this
- * folder. They can be changed, but not removed or renamed.
+ * folder. They can be changed, but not removed or renamed. With `isPinned`, the folder counts as missing while a link
+ * leads its path to another place.
  */
 export function openDirectFolder(
   folder: string,
   additions: ReadonlyMap<string, string> = new Map(),
   platform: NodeJS.Platform = process.platform,
+  isPinned = false,
 ): DirectFolder {
   const isWindows = platform === 'win32';
   const partsOf = (file: string) => split(folder, additions, file, isWindows);
-  const at = (file: string) => locate(partsOf(file));
+  const pinnedRoot = isPinned ? realPath(folder) : undefined;
+  const at = (file: string) => locate(partsOf(file), pinnedRoot);
   const own = (file: string) => (file === '' || additions.has(file) ? fail('EBUSY') : at(file));
   const notLink = (file: string) => {
     const found = at(file);
@@ -31,7 +34,8 @@ export function openDirectFolder(
       try {
         // A caller asks for each part of a path in turn, and so has just seen that no link is on the way.
         const parts = partsOf(file);
-        return entryAt(parts.length === 1 ? locate(parts) : path.join(...parts), isWindows);
+        const needsRoot = parts.length <= (isPinned ? 2 : 1);
+        return entryAt(needsRoot ? locate(parts, pinnedRoot) : path.join(...parts), isWindows);
       } catch (error) {
         if (['ENOENT', 'ENOTDIR', 'EINVAL'].includes(codeOf(error))) return undefined;
         throw error;
@@ -48,7 +52,7 @@ export function openDirectFolder(
     createHardLink: (file, existing) =>
       additions.has(existing) ? fail('EXDEV') : fs.linkSync(rawPath(notLink(existing)), rawPath(own(file))),
     createLink(file, target, mountPath) {
-      const isBelow = `${target}/`.startsWith(`${mountPath}/`) && additions.size === 0;
+      const isBelow = mountPath !== undefined && `${target}/`.startsWith(`${mountPath}/`) && additions.size === 0;
       fs.symlinkSync(rawPath(isBelow ? at('') + target.slice(mountPath.length) : target), rawPath(own(file)));
     },
     linkTarget: (file, mountPath) => targetOf(at(file), at(''), mountPath),
@@ -134,10 +138,12 @@ function split(
 }
 
 /** The computer's path. A link may have taken the place of a folder on the way since the caller looked at it. */
-function locate([top, ...names]: readonly [string, ...string[]]): string {
+function locate([top, ...names]: readonly [string, ...string[]], pinnedRoot: string | undefined): string {
   const name = names.pop();
-  if (name === undefined) return fs.existsSync(top) ? realPath(top) : top;
+  if (name === undefined && !fs.existsSync(top)) return top;
   const root = realPath(top);
+  if (root !== (pinnedRoot ?? root)) fail('ENOENT');
+  if (name === undefined) return root;
   const parent = names.length === 0 ? root : realPath(path.join(root, ...names));
   return isInside(root, parent) ? path.join(parent, name) : fail('EACCES');
 }
@@ -156,10 +162,10 @@ function isInside(folder: string, file: string): boolean {
   return relative !== '..' && !relative.startsWith(`..${path.sep}`) && !path.isAbsolute(relative);
 }
 
-function targetOf(link: string, root: string, mountPath: string): string {
+function targetOf(link: string, root: string, mountPath: string | undefined): string {
   const target = decodeEscaped(fs.readlinkSync(rawPath(link), 'buffer'));
   const withSlashes = (file: string): string => file.replaceAll(path.sep, '/');
-  if (!path.isAbsolute(target)) return withSlashes(target);
+  if (mountPath === undefined || !path.isAbsolute(target)) return withSlashes(target);
   if ((target + path.sep).startsWith(root + path.sep)) return mountPath + withSlashes(target.slice(root.length));
   // The folder may have a second path, as /tmp has on macOS.
   const real = fs.existsSync(rawPath(target)) ? realPath(target) : target;

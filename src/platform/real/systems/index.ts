@@ -3,6 +3,7 @@ export { cacheFolder } from './cache-folder.ts';
 export { createOutputDecoder } from './console-output.ts';
 export { computerUmask, openDirectFolder } from './direct-folder.ts';
 export { findOnPath } from './find-on-path.ts';
+export { type InputPipe, openInputPipe } from './input-pipe.ts';
 export { processGroups } from './process-groups.ts';
 import { linux } from './linux.ts';
 import { macos } from './macos.ts';

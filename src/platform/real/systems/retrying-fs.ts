@@ -11,8 +11,6 @@ import { busyCodes, retryBriefly, retryWhileBusy } from './busy-files.ts';
 
 /** Copying over a file deletes it first. */
 export const cp = retrying(fs.cp);
-/** On Windows it needs Developer Mode or an administrator. */
-export const createSymlink = retrying(fs.symlink);
 export const mkdir = retrying(fs.mkdir);
 export const mkdtemp = retrying(fs.mkdtemp);
 export const readdir = retrying(fs.readdir);
@@ -22,7 +20,6 @@ export const realpath = retrying(fs.realpath);
 export const rm = retrying(fs.rm, [...busyCodes, 'ENOTEMPTY']);
 export const rmdir = retrying(fs.rmdir);
 export const stat = retrying(fs.stat);
-export const unlink = retrying(fs.unlink);
 export const writeFile = retrying(fs.writeFile);
 
 export const rename = (from: string, to: string, codes?: readonly string[]): Promise<void> =>

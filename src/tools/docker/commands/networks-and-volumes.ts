@@ -1,3 +1,4 @@
+import { dockerDifferences } from '../../../base/index.ts';
 import { flag } from '../../shared/index.ts';
 import { shortId } from '../../../formats/index.ts';
 import { type DockerCommand, dockerCommand, forEachName } from '../docker-command.ts';
@@ -83,12 +84,7 @@ export const networkCommands: DockerCommand = {
         const { Id, Warning } = await docker.engine.post<{ Id: string; Warning: string }>('/networks/create', {}, body);
         if (Warning) await docker.warn(`WARNING: ${Warning}`);
         await docker.print(Id);
-        if (internal)
-          await docker.warn(
-            docker.machine.errors.t(
-              'hint: Packages can still be installed in this network. With real Docker this would fail.',
-            ),
-          );
+        if (internal) await docker.warn(dockerDifferences.internalNetwork().text);
       },
     }),
     disconnect: dockerCommand({

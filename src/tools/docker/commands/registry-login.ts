@@ -1,4 +1,4 @@
-import { encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
+import { dockerDifferences, encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
 import { decodeTextFile, refuseDamagedText } from '../../../formats/index.ts';
 import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
@@ -50,10 +50,7 @@ export const loginCommand = dockerCommand({
       );
     }
     await docker.print(Status);
-    if (typed !== '')
-      await docker.warn(
-        docker.machine.errors.t('hint: The lab takes any password. With real Docker this would fail with a wrong one.'),
-      );
+    if (typed !== '') await docker.warn(dockerDifferences.anyPassword().text);
   },
 });
 

@@ -1,6 +1,6 @@
 import { signalContainer } from '../signal-container.ts';
 import { checkGrantSources, copyGrants } from './compose-grants.ts';
-import { encodeText, messageOf, placeholderWarning } from '../../../base/index.ts';
+import { dockerDifferences, encodeText, messageOf, placeholderWarning } from '../../../base/index.ts';
 import { dockerNameOf } from '../../../formats/index.ts';
 import { valueChangesField } from '../input/value-changes.ts';
 import { withComputerPaths } from '../input/bind-sources.ts';
@@ -67,6 +67,16 @@ export async function pullService(docker: Docker, { name, image, build }: Compos
   await docker.warn(` ${name} Pulled`);
 }
 
+/** The keys without effect that only tune a service or its build, or that matter only with the internet. Others are refused. */
+const tuningKeys: ReadonlySet<string> = new Set(
+  `annotations attach blkio_config cgroup cgroup_parent cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period
+  cpu_rt_runtime cpu_shares cpuset develop dns dns_opt dns_search domainname group_add ipc isolation logging mac_address
+  mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit platform pull_refresh_after
+  shm_size storage_opt sysctls ulimits userns_mode build.cache_from build.cache_to build.extra_hosts build.isolation
+  build.network build.no_cache build.no_cache_filter build.platforms build.provenance build.pull build.sbom
+  build.shm_size build.ulimits`.split(/\s+/),
+);
+
 /** Makes sure that the images, networks and volumes of services exist. It pulls before it builds. */
 export async function prepareServices(
   docker: Docker,
@@ -80,17 +90,14 @@ export async function prepareServices(
     services.flatMap(({ image, build }) => (build ? [image, ...build.tags] : [])).map((name) => dockerNameOf(name)),
   );
   const pulled = services.filter(({ image }) => !built.has(dockerNameOf(image)));
+  for (const { name, ignored } of services) {
+    const refused = ignored.filter((key) => !tuningKeys.has(key));
+    if (refused.length > 0) throw new Error(dockerDifferences.composeKeys(name, refused.join(', ')).text);
+  }
   for (const service of services) {
     const { name, ignored, pullPolicy } = service;
     if (ignored.length > 0)
-      await composeWarning(
-        docker,
-        docker.machine.errors.t(
-          "services.{0}: Drydock's built-in Compose ignores {1}. With real Docker this would take effect",
-          name,
-          ignored.join(', '),
-        ),
-      );
+      await composeWarning(docker, dockerDifferences.composeTuning(`services.${name}`, ignored.join(', ')).text);
     if (pulled.includes(service) && ((await isMissing(service)) ? pullPolicy !== 'never' : pullPolicy === 'always'))
       await pullService(docker, service);
   }
@@ -111,15 +118,9 @@ export async function prepareServices(
           ? `external volume "${name}" not found`
           : `network ${name} declared as external, but could not be found`,
       );
+    if (hasDriverOptions && kind === 'volume') throw new Error(dockerDifferences.volumeOptions(key).text);
     if (hasDriverOptions)
-      await composeWarning(
-        docker,
-        docker.machine.errors.t(
-          "{0}s.{1}: Drydock's built-in Compose ignores driver_opts. With real Docker this would take effect",
-          kind,
-          key,
-        ),
-      );
+      await composeWarning(docker, dockerDifferences.composeTuning(`networks.${key}`, 'driver_opts').text);
     const body = { ...fields, Name: name, Labels: { ...labels, ...composeLabels(project, { [kind]: key }) } };
     await reportStep(docker, `${kind === 'volume' ? 'Volume' : 'Network'} ${name}`, ['Creating', 'Created'], () =>
       engine.post(`/${kind}s/create`, {}, body),

@@ -20,6 +20,7 @@ import { createRunMemory } from './run-memory.ts';
 import { findAddresses } from './wait/addresses.ts';
 import { awaitApp, type WrittenRun } from './wait/await-app.ts';
 import { awaitPorts } from './wait/await-ports.ts';
+import { printPodDifferences } from './wait/pod-differences.ts';
 import { describePlaceholders } from './wait/placeholders.ts';
 import { removeSuperseded } from './write/prune.ts';
 import { writeRun } from './write/write-run.ts';
@@ -109,6 +110,7 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
   try {
     const states = await awaitApp(run, plan, written).finally(() => rememberJobs(run, plan, written.lastSeen));
     const warnings = [...describePlaceholders(states), ...(await awaitPorts(run, plan, states))];
+    if (written.hasChanged) await printPodDifferences(run, states);
     return { type: 'ready', hasChanged: written.hasChanged, addresses: await findAddresses(run, plan), warnings };
   } finally {
     if (written.hasChanged || host.postponedCleanUps > 0) await cleanUp(run, plan, images);

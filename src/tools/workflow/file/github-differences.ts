@@ -1,4 +1,4 @@
-import { compileRegex, patternProblem, workflowText } from '../../../base/index.ts';
+import { compileRegex, type Difference, patternProblem, workflowDifferences } from '../../../base/index.ts';
 import type { Problem } from './read-workflow.ts';
 import type { Job, Step, Trigger, Workflow } from './workflow.ts';
 
@@ -36,48 +36,30 @@ function runnerProblems({ 'runs-on': runsOn, line }: Job): readonly Problem[] {
   const [label, ...others] = [runsOn].flat();
   const known = /^(ubuntu-(latest|slim|2[2468]\.04(-arm)?)|self-hosted)$|windows|macos|\$\{\{/i;
   if (typeof label !== 'string' || others.length > 0 || known.test(label)) return [];
-  return [
-    {
-      line,
-      message: workflowText(
-        'On GitHub this would wait for a runner of your own with the label {0}. Use: runs-on: ubuntu-latest',
-        label,
-      ),
-    },
-  ];
+  return [{ line, message: workflowDifferences.ownRunner(label).text }];
 }
 
 function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
   // Without `permissions`, the token of a new repository can only read.
   const permissions = job.permissions ?? workflow.permissions ?? 'read-all';
   const problems: Problem[] = [];
-  let login: 'none' | 'own token' | 'other' = 'none';
+  let usesOwnToken = false;
   let gitHasOtherToken = false;
   let isShallow = false;
   for (const step of job.steps) {
     const { line, uses = '' } = step;
     const script = String(step.run ?? '').replace(/^[ \t]*#.*/gm, '');
-    const warn = (message: string): void => void problems.push({ line, message });
+    const warn = ({ text }: Difference): void => void problems.push({ line, message: text });
     const needs = (scope: string): void => {
       if (typeof permissions === 'string' ? permissions !== 'write-all' : permissions[scope] !== 'write')
-        warn(
-          workflowText(
-            'On GitHub this would be denied, unless the token may write. Add to permissions: {0}: write',
-            scope,
-          ),
-        );
+        warn(workflowDifferences.tokenScope(scope));
     };
     if (uses.startsWith('actions/checkout@')) {
       isShallow = (inputOf(step, 'fetch-depth') || '1') === '1';
       gitHasOtherToken ||= otherSecret.test(JSON.stringify(step));
     }
-    if (/login|configure-docker/.test(uses + script) && login !== 'own token')
-      login = ownToken.test(JSON.stringify(step)) ? 'own token' : 'other';
-    if (pushesImage(step, script)) {
-      if (login === 'own token') needs('packages');
-      if (login === 'none')
-        warn(workflowText('On GitHub this would be denied by the registry. Log in first, with: docker/login-action'));
-    }
+    usesOwnToken ||= /login|configure-docker/.test(uses + script) && ownToken.test(JSON.stringify(step));
+    if (usesOwnToken && pushesImage(step, script)) needs('packages');
     gitHasOtherToken ||=
       script.includes('@github.com') &&
       script.includes('https://') &&
@@ -85,9 +67,7 @@ function stepProblems(job: Job, workflow: Workflow): readonly Problem[] {
     if (/\bgit push\b/.test(script) && !gitHasOtherToken) needs('contents');
     isShallow &&= !/\bgit (fetch|pull|commit)\b/.test(script);
     if (isShallow && /\bHEAD(~|\^(?!\{))|\bgit rev-list --count/.test(script))
-      warn(
-        workflowText('On GitHub this would see only the last commit. Give actions/checkout the input: fetch-depth: 0'),
-      );
+      warn(workflowDifferences.shallowCheckout());
   }
   return problems;
 }

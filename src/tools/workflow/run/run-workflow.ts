@@ -1,4 +1,4 @@
-import { messageOf, workflowText } from '../../../base/index.ts';
+import { workflowDifferences, messageOf } from '../../../base/index.ts';
 import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { expand, expandText, holds, type Scope } from '../file/expressions.ts';
 import { githubDifferences, startsOnBranch } from '../file/github-differences.ts';
@@ -32,12 +32,7 @@ export async function runWorkflow(run: Run): Promise<WorkflowResult> {
 function warnOfDifferences({ workflow, contexts: { github }, log }: Run): void {
   const branch = github['event_name'] === 'push' ? github.ref_name : '';
   if (branch !== '' && !startsOnBranch(workflow.events['push'] ?? {}, branch))
-    log
-      .of({})
-      .annotate(
-        'warning',
-        workflowText('On GitHub this would not start: the filters of on.push leave out the branch {0}.', branch),
-      );
+    log.of({}).annotate('warning', workflowDifferences.filteredBranch(branch).text);
   for (const { line, message } of githubDifferences(workflow)) log.of({}, line).annotate('warning', message);
 }
 

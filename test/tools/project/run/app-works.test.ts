@@ -16,6 +16,12 @@ describe.concurrent('a run', () => {
     expect(await command('k8s -n stand-in')).toMatch(told);
   });
 
+  it('says where a real node would treat its pods otherwise', async ({ expect }) => {
+    const api = deployment('api').replace(/^( +)containers:/m, '$1hostPID: true\n$&');
+    const { command } = createProject('differs', { 'k8s/all.yaml': api });
+    expect(await command('k8s -n differs')).toMatch(/Deployment api: .*hostPID.*\n[\s\S]*The app is ready/);
+  });
+
   it('ends for a name that a pod calls in vain while it is not ready', async ({ expect }) => {
     const script = 'until wget -T 1 -qO- http://cache; do sleep 1; done; touch /tmp/up; sleep 1000';
     const api = deployment('api', 'busybox', `command: [sh, -c, '${script}']`).replace('"true"', '"test -e /tmp/up"');

@@ -11,7 +11,7 @@ import { fieldErrorsText, newInternalError } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { forbid } from '../forbidden.ts';
-import { hasPodTemplate, podTemplateOf } from '../pod-template.ts';
+import { hasPodTemplate, podTemplateOf } from '../../../../kubernetes/api/index.ts';
 import { evaluatePod, type Violations, violationDetails } from './evaluate.ts';
 import { warningsAboutPods } from './existing-pods.ts';
 import {

@@ -47,7 +47,7 @@ export function planNginx(
   const served = sources.ingresses().filter(sources.selects);
   const { site, plans } = planSite(served.map(configured), sources.references);
   const verdicts = served.map((ingress, index) => {
-    const problems = new Map([...(plans[index]?.problems ?? [])].filter(([, { topic }]) => topic !== 'portability'));
+    const problems = new Map(plans[index]?.problems);
     if (lacksFlag(ingress))
       problems.set(`The annotation ${passthrough} needs the controller's flag --enable-ssl-passthrough.`, {
         topic: 'setting',

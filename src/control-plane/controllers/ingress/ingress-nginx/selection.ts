@@ -1,4 +1,4 @@
-import { type Ingress, parseLabelSelector } from '../../../../kubernetes/api/index.ts';
+import { type Ingress, ingressClassNameOf, parseLabelSelector } from '../../../../kubernetes/api/index.ts';
 
 /** The flags of ingress-nginx that its controller reads, with their defaults. */
 export const flagDefaults = {
@@ -32,11 +32,6 @@ export interface Selection {
   labelsOf(namespace: string): Readonly<Record<string, string>> | undefined;
 }
 
-/** The class of an Ingress, from its field or the older annotation. */
-export function classNameOf({ metadata, spec }: Ingress): string | undefined {
-  return spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
-}
-
 /** True if a tag is older than 1.minor. A tag that is no version counts as the newest. */
 export function isBeforeMinor(version: string, minor: number): boolean {
   const [, ownMajor, ownMinor] = /^v?(\d+)\.(\d+)/.exec(version) ?? [];
@@ -47,7 +42,7 @@ export function isBeforeMinor(version: string, minor: number): boolean {
 export function selectsIngress(ingress: Ingress, selection: Selection): boolean {
   const { flag, version } = selection;
   if (!watchesNamespace(ingress.metadata.namespace ?? '', selection)) return false;
-  const name = classNameOf(ingress);
+  const name = ingressClassNameOf(ingress);
   if (isBeforeMinor(version, 0)) return (name ?? flagDefaults['ingress-class']) === flag('ingress-class');
   if (name === undefined) return flag('watch-ingress-without-class') === 'true';
   const hasOwnName = name === flag('ingress-class');

@@ -1,7 +1,7 @@
 // What the ConfigMap of ingress-nginx changes, and what its webhook refuses.
 import type { Ingress } from '../../../../kubernetes/api/index.ts';
+import { ingressRefusal } from '../../../../kubernetes/portability/index.ts';
 import { annotationPrefix } from '../annotations.ts';
-import { duplicateRules, invalidPaths, usedSnippets } from '../portability.ts';
 import { isBeforeMinor } from './selection.ts';
 
 /** The data of the ConfigMap. */
@@ -34,14 +34,8 @@ export function refusalOf(
   version: string,
 ): string | undefined {
   const isOn = (key: string, byDefault: boolean): boolean => (settings[key] ?? String(byDefault)) === 'true';
-  const isSelf = ({ metadata }: Ingress): boolean =>
-    metadata.namespace === ingress.metadata.namespace && metadata.name === ingress.metadata.name;
-  // An Ingress may keep the rules that it has already.
-  const owners = new Map<string, string>();
-  for (const other of [...served.filter(isSelf), ...served]) duplicateRules(other, owners);
-  return [
-    ...(isOn(strictPathsKey, !isBeforeMinor(version, 12)) ? invalidPaths(ingress) : []),
-    ...(isOn(snippetsKey, isBeforeMinor(version, 9)) ? [] : usedSnippets(ingress)),
-    ...duplicateRules(ingress, owners),
-  ][0];
+  return ingressRefusal(ingress, served, {
+    allowsPatternsInAnyPath: !isOn(strictPathsKey, !isBeforeMinor(version, 12)),
+    allowsSnippets: isOn(snippetsKey, isBeforeMinor(version, 9)),
+  });
 }

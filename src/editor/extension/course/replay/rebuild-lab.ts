@@ -76,7 +76,7 @@ export async function rebuildLab(tools: LessonTools, request: ReplayRequest): Pr
 
 async function renewLab(tools: LessonTools, { lesson, labId, target, signal, onBackup }: Rebuild): Promise<void> {
   const { cluster, library } = tools;
-  // Only while the lab is stopped, because its bind mounts write files back.
+  // Only while the lab is stopped, because its containers write to their bind mounts.
   await cluster.remove(labId, async () => {
     signal.throwIfAborted();
     const { stepId, isShown, isResumed } = target;

@@ -7,7 +7,7 @@ import { isExam, isHiddenNamespace, withInputNotes } from '../../../../tools/why
 import type { GraphPanelMessage, GraphReason, GraphWhy } from '../../../protocol/index.ts';
 import { lineLabel } from '../../editing/manifests/refused-reason.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
-import { t } from '../../ui/l10n.ts';
+import { t, translateServerTexts } from '../../ui/l10n.ts';
 import { answerQuestion, plainAnswer, type WhyAnswer, type WhyQuestion } from '../why/answer-question.ts';
 import { subjectOfQuestion } from '../why/help-subject.ts';
 import type { ManifestPlaces } from '../why/manifest-places.ts';
@@ -108,7 +108,10 @@ export class WhyHost {
       title: questionTitle(question, t),
       isBusy,
       hops: toGraphHops(answer?.path ?? [], t),
-      notes: (answer?.notes ?? []).map((note) => say(note, t)),
+      notes: [
+        ...(answer?.notes ?? []).map((note) => say(note, t)),
+        ...(answer?.differences ?? []).map((text) => translateServerTexts(text, 'server')),
+      ],
       causes: (answer?.reasons ?? []).map((reason) => {
         const place = places.of(reason);
         const line = place && linkTextOf(place, reason);

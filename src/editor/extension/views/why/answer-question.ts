@@ -13,6 +13,7 @@ import {
   type Reason,
   type RequestPath,
   stillCollecting,
+  differenceNotes,
 } from '../../../../why/index.ts';
 import { findOutage, lookOnce } from '../../../../why/keeper/index.ts';
 import {
@@ -40,6 +41,8 @@ export interface WhyAnswer {
   readonly path: RequestPath;
   readonly reasons: readonly Reason[];
   readonly notes: readonly Message[];
+  /** Where a real cluster may treat the object otherwise, as server texts. */
+  readonly differences?: readonly string[];
   /** The request that shows whether a fix has helped. */
   readonly retry?: RequestSpec | undefined;
 }
@@ -66,7 +69,16 @@ export async function answerQuestion(question: WhyQuestion, sources: WhySources)
     return isHiddenNamespace(sources.hidden)
       ? plainAnswer(hiddenPathMessage)
       : { path: [], reasons: [outage], notes: [] };
-  if (question.type === 'object') return lookOnce(sources.objects, (view) => aboutObject(question.ref, sources, view));
+  if (question.type === 'object')
+    return lookOnce(sources.objects, (view) => {
+      const { ref } = question;
+      const isChosen = (other: ObjectRef): boolean =>
+        refKey(other) === refKey(ref) && !isHiddenNamespace(sources.hidden, ref.namespace);
+      return {
+        ...aboutObject(ref, sources, view),
+        differences: differenceNotes(view, isChosen).map(({ text }) => text),
+      };
+    });
   if (question.type === 'recorded')
     return lookOnce(sources.objects, (view) => {
       const { call } = question.request;

@@ -14,6 +14,8 @@ import { inContainer, isInCodeFolder, pathText } from '../place.ts';
 /** The file descriptor of the channel for file calls. */
 const channel = 4;
 const { readSync, writeSync } = fs;
+/** How many frames of the preload may be between the program's call and its error. */
+const ownFramesMax = 10;
 const firstPart = Buffer.allocUnsafe(64 * 1024);
 
 /** The calls whose first argument is a string, but not a path. */
@@ -38,7 +40,7 @@ export function call<Name extends keyof Calls>(
   subject: unknown,
   ...rest: Rest<Name>
 ): Awaited<ReturnType<Calls[Name]>> {
-  const syscall = name === 'readSmall' ? 'open' : name;
+  const syscall = name === 'readSmall' ? 'open' : name === 'readInput' ? 'read' : name;
   if (subject === '') throw fileError('ENOENT', syscall, '');
   const args: unknown[] = [...rest];
   const written = args[args.length - 1] instanceof Uint8Array ? (args.pop() as Uint8Array) : undefined;
@@ -59,7 +61,9 @@ export function fileError(code: string, syscall: string, subject: unknown, dest?
   const [errno, [, text]] = systemErrors.find(([, [name]]) => name === code) ?? [-1, [code, 'failed']];
   const path = typeof subject === 'number' ? undefined : (isInCodeFolder(subject) ? inContainer : pathText)(subject);
   const paths = (path === undefined ? '' : ` '${path}'`) + (dest === undefined ? '' : ` -> '${dest}'`);
+  Error.stackTraceLimit += ownFramesMax; // stack-traces.ts leaves ours out
   const error = new Error(`${code}: ${text}, ${syscall}${paths}`);
+  Error.stackTraceLimit -= ownFramesMax;
   return Object.assign(error, { errno, code, syscall }, path !== undefined && { path }, dest !== undefined && { dest });
 }
 

@@ -62,6 +62,7 @@ function partOf(buffer: unknown, args: readonly unknown[]): { bytes: Buffer; pos
 
 function read(descriptor: number, buffer: unknown, ...args: unknown[]): number {
   const { bytes, position } = partOf(buffer, args);
+  if (descriptor === 0) return bytes.length === 0 ? 0 : bytesOf(call('readInput', bytes.length)).copy(bytes);
   if (isOfMachine(descriptor)) return readSync(descriptor, bytes, 0, bytes.length, position < 0 ? null : position);
   let done = 0;
   while (done < bytes.length) {

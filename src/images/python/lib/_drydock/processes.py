@@ -18,6 +18,8 @@ from .signals import raise_signal
 NO_FORK = server_text("Python in this lab can't fork. Use threads or subprocess instead of multiprocessing")
 
 _children: set[int] = set()
+_start_of_paths = os.getcwd
+"""The working folder as the runtime gives it, which may end with `/.`."""
 
 
 def _fork_exec(args, executables, _close, _keep, cwd, env, stdin, _a, _b, stdout, _c, stderr, *rest) -> int:
@@ -26,14 +28,15 @@ def _fork_exec(args, executables, _close, _keep, cwd, env, stdin, _a, _b, stdout
     if before_exec is not None and before_exec is not os.setsid:
         raise OSError(errno.ENOSYS, f"preexec_fn: {NO_FORK}")
     folder = os.fsdecode(cwd or ".")
-    os.stat(folder)
+    if cwd:
+        os.stat(folder)
     paths = [os.path.abspath(os.path.join(folder, os.fsdecode(path))) for path in executables]
     # Without a file, the container searches PATH: it also knows the commands of the original image.
     fallback = os.path.basename(paths[0]) if len(paths) > 1 else paths[0]
     request = {
         "args": [next((path for path in paths if os.path.isfile(path)), fallback), *map(os.fsdecode, args[1:])],
         "env": dict(os.environ) if env is None else dict(os.fsdecode(pair).split("=", 1) for pair in env),
-        "cwd": os.path.abspath(folder),
+        "cwd": folder if cwd else "",
         "stdio": [number if given == -1 else given for number, given in enumerate((stdin, stdout, stderr))],
         "detached": bool(starts_session or before_exec),
     }
@@ -114,6 +117,7 @@ def install() -> None:
         execve=_execve,
         fork=_refuse_fork,
         _exit=lambda code: host.js.exit(code & 255),
+        getcwd=lambda: os.path.normpath(_start_of_paths()),
         getpid=lambda: host.start["pid"],
         getppid=lambda: host.start["parentPid"],
         getuid=lambda: host.start["user"]["uid"],

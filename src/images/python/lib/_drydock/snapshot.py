@@ -5,7 +5,7 @@ import importlib
 import sys
 import sysconfig
 
-from . import descriptors, host, imports, password_hashes, processes, signals, sockets, threads
+from . import descriptors, errors, host, imports, password_hashes, processes, signals, sockets, threads
 
 # Pyodide has imported these for a browser, and has changed some. _asyncio remembers asyncio's exception classes.
 _IMPORTED_AGAIN = "threading _threading_local queue socket selectors asyncio _asyncio concurrent logging signal subprocess ssl"
@@ -24,7 +24,7 @@ def prepare() -> None:
     for name in list(sys.modules):
         if name.split(".")[0] in _IMPORTED_AGAIN.split():
             del sys.modules[name]
-    for part in threads, descriptors, sockets, signals, processes, imports, password_hashes:
+    for part in errors, threads, descriptors, sockets, signals, processes, imports, password_hashes:
         part.install()
     host.start.update(hostname="", pid=1)
     for name in *_IMPORTED_AHEAD.split(), "_drydock.main", "_drydock.frameworks", "_drydock.old_python":

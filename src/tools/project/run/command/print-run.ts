@@ -40,7 +40,7 @@ export function createPrinter(machine: Machine): RunPrinter {
   return {
     event(event) {
       if (event.type === 'note') void print(output, [event.text]);
-      else if (event.type === 'output') void write(output, linesOf(event.text));
+      else if (event.type === 'output') void write(relaying(output, 'program'), linesOf(event.text));
       else if (event.type === 'step') {
         const line = linesOf(
           event.command === undefined ? say(event.title, output.t) : `$ ${commandText(event.command, platform)}`,

@@ -22,6 +22,9 @@ STAND_INS = {
 """The lab makes a wheel for these, in the version that is asked for, or else in one of these. Those of psycopg2 lead to the
 lab's own version. The others are empty, because their users work without them."""
 
+SOURCE_ONLY = {"psycopg2": "psycopg2-binary", "psycopg-c": "psycopg-binary"}
+"""Stand-ins whose original has no wheel for Linux, and is compiled against libpq. Each with the project that has wheels."""
+
 INSTEAD = {
     "asyncpg": "psycopg.AsyncConnection",
     "bcrypt": "hashlib.scrypt or werkzeug.security",

@@ -4,7 +4,6 @@ import glob
 import io
 import logging
 import os
-import shutil
 import sys
 from types import ModuleType
 from typing import Any
@@ -200,9 +199,6 @@ def _install_without_compiling(module: ModuleType) -> None:
 
     def install_wheel(name: str, *args: object, **kwargs: object) -> None:
         project = name.lower().replace("_", "-")
-        # Of the python images, only the full one has wget in this place, and its original has a compiler.
-        if project == "psycopg2" and not shutil.which("gcc") and not os.path.exists("/usr/bin/wget"):
-            _log.warning(server_text("With real Docker this would fail: psycopg2 needs gcc and libpq-dev. Use psycopg2-binary."))
         if project.startswith("psycopg2"):
             _log.warning(server_text("{0} has native code, which this lab can't run. The lab's own version does its work.", name))
         elif project in known.STAND_INS:

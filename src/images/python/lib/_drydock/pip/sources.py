@@ -16,7 +16,7 @@ from pip._internal.models.link import Link
 from .. import host
 from ..hints import server_text
 from ..imports import WHEELS, bundled_wheels
-from . import known
+from . import compiling, known
 
 # pip shows only the name of a file from this host.
 PREFIX = f"https://{PyPI.file_storage_domain}/drydock/"
@@ -54,6 +54,7 @@ def _is_native(project: str) -> bool:
 def read(url: str) -> bytes:
     source, project, name, _ = url.removeprefix(PREFIX).split("/")
     if source == "stand-in":
+        compiling.require_tools(project)
         return _make_stand_in(project, name)
     if source == "bundle":
         with open(f"{WHEELS}/{name}", "rb") as file:

@@ -1,4 +1,6 @@
-import type { KubernetesObject, PodTemplateSpec, ResourceDefinition } from '../../../kubernetes/api/index.ts';
+import type { KubernetesObject } from './meta.ts';
+import type { ResourceDefinition } from './resource-definition.ts';
+import type { PodTemplateSpec } from './types.ts';
 
 /** Kinds with a pod template, and how to find it. Pods themselves are not here. */
 const templates: ReadonlyMap<string, (object: KubernetesObject) => PodTemplateSpec | undefined> = new Map([
