@@ -25,7 +25,10 @@ const groups = [...namesByReleases].map(([key, own]) => ({
   names: own.join(' ').match(/\S.{0,108}(?= |$)/g),
 }));
 const table = { releases: lists.map(({ release }) => release), groups };
-writeFileSync(new URL('../src/images/apt-apk-yum/debian-names.json', import.meta.url), `${JSON.stringify(table, null, 2)}\n`);
+writeFileSync(
+  new URL('../src/images/apt-apk-yum/debian-names.json', import.meta.url),
+  `${JSON.stringify(table, null, 2)}\n`,
+);
 
 /** apt installs a package by its name, or by a name that it alone provides. */
 function readList(file: string): { readonly available: ReadonlySet<string>; readonly mentioned: ReadonlySet<string> } {

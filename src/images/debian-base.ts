@@ -6,7 +6,10 @@ import { recordOf } from './apt-apk-yum/package-records.ts';
 
 /** Packages, each with those that depend on it, and their commands. */
 const optionalPackages = [
-  { packages: ['procps', 'apache2', 'openssh-server'], commands: /^(?:ps|pgrep|pkill|kill|free|top|watch|uptime|sysctl)$/ },
+  {
+    packages: ['procps', 'apache2', 'openssh-server'],
+    commands: /^(?:ps|pgrep|pkill|kill|free|top|watch|uptime|sysctl)$/,
+  },
   { packages: ['psmisc'], commands: /^killall$/ },
 ];
 

@@ -1,5 +1,12 @@
 import { encodeText } from '../base/index.ts';
-import { findInImage, folderName, type OriginalImage, type Process, type System, unlessFileError } from '../linux/kernel/index.ts';
+import {
+  findInImage,
+  folderName,
+  type OriginalImage,
+  type Process,
+  type System,
+  unlessFileError,
+} from '../linux/kernel/index.ts';
 import { distributionOf, readSetting, zoneInFile } from '../linux/lib/index.ts';
 import { recordOf } from './apt-apk-yum/package-records.ts';
 import { lacksDebianCommand } from './debian-base.ts';

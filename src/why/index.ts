@@ -3,7 +3,7 @@ export { accessKinds } from './access-objects.ts';
 export type { CauseClass } from './causes/cause.ts';
 export { isNeededName, isPermanent, isPlaceholderNote, lessonOf, mayComeFrom } from './causes/properties.ts';
 export { type CauseId, causeOf } from './causes/table.ts';
-export { differenceNotes } from './difference-notes.ts';
+export { type DifferenceNote, differenceNotes } from './difference-notes.ts';
 export { withExplainingNotes } from './explaining-notes.ts';
 export * from './find-reasons.ts';
 export * from './input-notes.ts';

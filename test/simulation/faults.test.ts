@@ -572,7 +572,10 @@ describe('A shell on a node', () => {
     await runPod('viewer', { hostPID: true }, { securityContext: { privileged: true } });
     const pid = (await ssh('pgrep -xf "sleep 7777"')).trim();
     expect(
-      await inPod('viewer', `cat /proc/1/comm; pgrep kubelet | wc -l; ps -o args | grep '^sleep 7'; ls /proc/${pid}; kill ${pid}`),
+      await inPod(
+        'viewer',
+        `cat /proc/1/comm; pgrep kubelet | wc -l; ps -o args | grep '^sleep 7'; ls /proc/${pid}; kill ${pid}`,
+      ),
     ).toBe(`init\n1\nsleep 7777\ncmdline\ncomm\nsh: kill: can't kill pid ${pid}: Operation not permitted\n`);
     expect(await inPod('other', 'cat /proc/1/comm; pgrep kubelet | wc -l')).toBe('sleep\n0\n');
   });

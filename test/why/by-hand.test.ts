@@ -15,6 +15,7 @@ const view: HealthView = {
   podGroups: () => [],
   slicesOf: () => [],
   warningsOf: () => [],
+  differencesOf: () => [],
   syncsOf: () => [],
   killsOf: () => [],
   pullsOf: () => [],

@@ -61,11 +61,12 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
   const { files, spec } = process.system;
   const fail = (text: string) =>
     own.startsWith('apt') ? process.complain(`E: ${text}`, 100) : process.complain(`ERROR: ${text}`);
-  const offer = () => serverText(
-    "This lab's {0} downloads nothing. It can install: {1}.",
-    own,
-    workingPackages((name) => availabilityOf(process, manager, name) === 'available').join(', '),
-  );
+  const offer = () =>
+    serverText(
+      "This lab's {0} downloads nothing. It can install: {1}.",
+      own,
+      workingPackages((name) => availabilityOf(process, manager, name) === 'available').join(', '),
+    );
   const say = (line: string) => (request.isQuiet ? 0 : printResult(process, line));
   const [action = '', ...names] = request.words.map((arg) => arg.split('=', 1).join(''));
   if (spec.user.uid !== 0) return refuseUser(process, manager, action);
@@ -137,7 +138,9 @@ function refusalOf(
     : serverText('this release of the distribution has no package of that name');
   if (unknown.length === 0) return undefined;
   const aptText = (name: string) =>
-    availability(name) === 'unknown' ? `Unable to locate package ${name}` : `Package '${name}' has no installation candidate`;
+    availability(name) === 'unknown'
+      ? `Unable to locate package ${name}`
+      : `Package '${name}' has no installation candidate`;
   const text = {
     apt: unknown.map(aptText).join('\nE: '),
     apk: `unable to select packages:${unknown.map((name) => `\n  ${name} (no such package):\n    required by: world[${name}]`).join('')}`,

@@ -51,7 +51,8 @@ export function availabilityOf(process: Process, manager: Manager, name: string)
 
   if (foreignNames[manager].test(name)) return 'unknown';
   const isLacking = lackingSince.some(
-    ([distribution, since, names]) => distribution === id && Math.min(...releases) >= since && words(names).includes(name),
+    ([distribution, since, names]) =>
+      distribution === id && Math.min(...releases) >= since && words(names).includes(name),
   );
   return isLacking ? 'no candidate' : 'available';
 }

@@ -164,7 +164,8 @@ export function* findCode(files: FileSystem): Work<Code> {
       if (++seen % 256 === 0) yield;
       const path = joinPath(folder, name);
       if (node.kind === 'link') links.push(path);
-      else if (node.kind === 'folder' && path !== '/proc' && name !== '.git' && maySearch(user, node)) folders.push(path);
+      else if (node.kind === 'folder' && path !== '/proc' && name !== '.git' && maySearch(user, node))
+        folders.push(path);
       else if (node.kind === 'file' && isCode(name, node) && mayReadFile(user, node)) {
         const file = toProgramFile(path, node);
         const sizeBytes = node.readAt === undefined ? file.bytes.length : node.lengthBytes;

@@ -68,7 +68,9 @@ export async function runWithOverrides(
   const isDirect = ({ parent, target }: Override) => parent === undefined && direct.has(target);
   const belowOthers = (override: Override) =>
     [...direct.keys(), ...named].filter((name) => name !== override.target).map((parent) => ({ ...override, parent }));
-  const applied = overrides.flatMap((override) => (keepsDirect && isDirect(override) ? belowOthers(override) : override));
+  const applied = overrides.flatMap((override) =>
+    keepsDirect && isDirect(override) ? belowOthers(override) : override,
+  );
   const replaced = new Map(applied.filter(isDirect).map(({ target, range }) => [target, range]));
 
   const given = { ...withRanges(manifest, (name) => replaced.get(name)), overrides: npmOverrides(applied) };

@@ -80,7 +80,12 @@ In an image with busybox, only -o changes the columns, and there is no tree.`,
   },
   async run(process, { formats, procpsFormat, pids, users, names, sortKeys, wantsTree, omitsHeader }, operands) {
     // BusyBox ignores operands, so `ps aux` works there.
-    const rows = selectProcesses(process, listOf([...pids, ...(hasBusybox(process) ? [] : operands)]), listOf(users), listOf(names));
+    const rows = selectProcesses(
+      process,
+      listOf([...pids, ...(hasBusybox(process) ? [] : operands)]),
+      listOf(users),
+      listOf(names),
+    );
     const isTree = wantsTree && !hasBusybox(process);
     const columnNamed = createColumns(process, isTree);
     const defaultFormat = hasBusybox(process) ? 'pid,user,time,args' : procpsFormat;

@@ -47,6 +47,7 @@ export {
   StreamInput,
   StreamOutput,
   isDescriptorNode,
+  type PendingRead,
 } from './process/open-file.ts';
 export { openPath } from './process/open-path.ts';
 export type { OriginalCommand, OriginalImage } from './process/original-image.ts';

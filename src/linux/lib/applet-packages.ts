@@ -28,7 +28,9 @@ let packagesByApplet: ReadonlyMap<string, readonly string[]> | undefined;
 /** The packages of Alpine that have the full command in place of an applet. */
 export function packagesReplacing(applet: string): readonly string[] {
   packagesByApplet ??= new Map(
-    Object.entries(appletsByPackages).flatMap(([packages, applets]) => words(applets).map((name) => [name, words(packages)])),
+    Object.entries(appletsByPackages).flatMap(([packages, applets]) =>
+      words(applets).map((name) => [name, words(packages)]),
+    ),
   );
   return packagesByApplet.get(applet) ?? [];
 }

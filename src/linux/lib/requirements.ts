@@ -1,6 +1,5 @@
-// Commands that run in the lab without what their originals need. They say so.
-import { programDifferences, serverText } from '../../base/index.ts';
-import { failAsOriginal, warnOfDifference } from '../kernel/process/difference-warning.ts';
+import { programDifferences } from '../../base/index.ts';
+import { failAsOriginal } from '../kernel/process/difference-warning.ts';
 import type { Program } from '../kernel/process/process.ts';
 import { may } from '../kernel/process/user.ts';
 import { wrapProgram } from './command/index.ts';
@@ -25,12 +24,11 @@ function netAdminFailureOf(name: string): readonly [error: string, exitCode: num
 
 /** For a program that reads the kernel's packet rules. */
 export function needingNetAdmin(program: Program): Program {
-  return wrapProgram(program, async (process) => {
+  return wrapProgram(program, (process) => {
     if (may(process.system.spec.user, 'NET_ADMIN') || /^(?:-V|--version|-h|--help)$/.test(process.args[1] ?? ''))
       return program(process);
     const name = programName(process);
     const [error, exitCode] = netAdminFailureOf(name);
-    await failAsOriginal(process, programDifferences.withoutNetAdmin(name, error), 2);
-    return exitCode;
+    return failAsOriginal(process, programDifferences.withoutNetAdmin(name, error), 2).then(() => exitCode);
   });
 }

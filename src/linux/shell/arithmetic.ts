@@ -61,7 +61,13 @@ class Evaluator {
   /** Above 0 in a branch that is not used: there, nothing is assigned and no division fails. */
   private skipping = 0;
 
-  constructor(text: string, tokens: readonly string[], scope: ArithmeticScope, depth: number, used: { tokens: number }) {
+  constructor(
+    text: string,
+    tokens: readonly string[],
+    scope: ArithmeticScope,
+    depth: number,
+    used: { tokens: number },
+  ) {
     this.text = text;
     this.tokens = tokens;
     this.scope = scope;

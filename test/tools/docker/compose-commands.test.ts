@@ -28,7 +28,10 @@ it('Compose refuses a key that it lacks, unless that only tunes', { ...needsGnuT
     `echo '{services: {app: {image: alpine, ${keys}}}${rest}}' > compose.yaml; docker compose up -d; echo "[$?]"`;
   await expectOutputs([
     [up('shm_size: 1g, pid: host'), /services\.app: .* pid\. .*\[1\]/s],
-    [up('volumes: [data:/data]', ', volumes: {data: {driver_opts: {o: bind}}}'), /volumes\.data: .*driver_opts.*\[1\]/s],
+    [
+      up('volumes: [data:/data]', ', volumes: {data: {driver_opts: {o: bind}}}'),
+      /volumes\.data: .*driver_opts.*\[1\]/s,
+    ],
     [up('shm_size: 1g'), /ignores shm_size.*Started.*\[0\]/s],
   ]);
 });

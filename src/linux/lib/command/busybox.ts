@@ -21,7 +21,12 @@ export function checkAppletFlag(process: Process, spelling: string, problem?: st
   const hint =
     fullPackage === undefined
       ? serverText("drydock: BusyBox's {0} has no {1}.", name, spelling)
-      : serverText("drydock: BusyBox's {0} has no {1}. For the full command, run: apk add {2}", name, spelling, fullPackage);
+      : serverText(
+          "drydock: BusyBox's {0} has no {1}. For the full command, run: apk add {2}",
+          name,
+          spelling,
+          fullPackage,
+        );
   throw new AppletFlagError(`${problem ?? getoptProblem(spelling, isAlpine)}\n${hint}`);
 }
 
@@ -29,7 +34,9 @@ export function checkAppletFlag(process: Process, spelling: string, problem?: st
 export function appletLacks(process: Process, spelling: string): boolean {
   if (spelling === '--help' || !hasBusybox(process)) return false;
   acceptedByApplet ??= new Map(
-    Object.entries(flagsByApplets).flatMap(([names, flags]) => words(names).map((name) => [name, new Set(words(flags))])),
+    Object.entries(flagsByApplets).flatMap(([names, flags]) =>
+      words(names).map((name) => [name, new Set(words(flags))]),
+    ),
   );
   const name = programName(process);
   if (acceptedByApplet.get(name)?.has(spelling) === false) return true;

@@ -9,9 +9,15 @@ const columns = 80;
 const nameColumnsMax = 28;
 
 /** The answer to `NAME --help`. It leaves out the spellings for which `isAccepted` returns false. */
-export function helpOf<Context>(name: string, command: Command<Flags, Context>, isAccepted: (spelling: string) => boolean = () => true): string {
+export function helpOf<Context>(
+  name: string,
+  command: Command<Flags, Context>,
+  isAccepted: (spelling: string) => boolean = () => true,
+): string {
   const { summary, commands = {}, details, usage = command.commands ? 'COMMAND' : '' } = command;
-  const options = [...new Set(optionsBySpelling(command).values())].map((option): Option => ({ ...option, listed: option.listed.filter(isAccepted) })).filter(({ listed }) => listed.length > 0);
+  const options = [...new Set(optionsBySpelling(command).values())]
+    .map((option): Option => ({ ...option, listed: option.listed.filter(isAccepted) }))
+    .filter(({ listed }) => listed.length > 0);
   const isUnused = ({ unused }: Option): boolean => unused !== undefined;
   const unused = options.filter(isUnused).flatMap(({ listed }) => listed);
   const paragraphs = [

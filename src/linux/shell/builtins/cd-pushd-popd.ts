@@ -34,7 +34,10 @@ export const pwd = defineBuiltin({
   async run(shell, { links }) {
     const { process } = shell;
     const { workingFolder, system } = process;
-    return printResult(process, links === 'resolve' ? system.files.get(system.startOf(workingFolder)).path : workingFolder);
+    return printResult(
+      process,
+      links === 'resolve' ? system.files.get(system.startOf(workingFolder)).path : workingFolder,
+    );
   },
 });
 

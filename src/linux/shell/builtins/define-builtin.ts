@@ -19,7 +19,8 @@ export function defineBuiltin<F extends Flags>(typed: Command<F, Shell>): Builti
       if (line === 'help') return await printText(shell.process, helpOf(name, command)).then(() => 2);
       const given = command.syntax === 'operands' ? leadingLetters(args) : line.map(({ spelling }) => spelling);
       const lacking = given.find((spelling) => shell.lacks(`${name} ${spelling}`));
-      if (lacking !== undefined && specialBuiltins.test(name)) throw new ShellError(`${name}: illegal option ${lacking}`);
+      if (lacking !== undefined && specialBuiltins.test(name))
+        throw new ShellError(`${name}: illegal option ${lacking}`);
       if (lacking !== undefined) throw new UsageError(`illegal option ${lacking}`);
       for (const spelling of flag.notSimulatedIn(line)) warnOfFlag(shell.process, `${name} ${spelling}`);
       return (await command.run(shell, flag.readFlags(command.flags ?? {}, line), flag.operands.read(line))) as number;
