@@ -91,6 +91,7 @@ export {
 } from './placeholder-image.ts';
 export { registryMirrors } from './registry-mirrors.ts';
 export { systemUse } from './system-use.ts';
+export { lenientAnnotation } from './lenient-annotation.ts';
 export { strictInitIn } from './strict-init.ts';
 export * from './version.ts';
 export {

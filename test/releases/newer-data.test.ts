@@ -27,8 +27,8 @@ async function changeTimes(lab: string) {
 
 describe('a data folder', { timeout: 60_000 }, () => {
   it.each([
-    ['format-version', [], 3],
-    ['format-version', ['--salvage'], 3],
+    ['format-version', [], 4],
+    ['format-version', ['--salvage'], 4],
     ['etcd/log-0000000000000001.v3', ['--salvage'], 2],
   ])('with a later format in %s is refused and stays unchanged, with the flags %j', async (file, flags, known) => {
     const lab = await labWith(file, '4\n');
@@ -59,7 +59,7 @@ describe('a data folder', { timeout: 60_000 }, () => {
       "The cluster's data is damaged: the file format-version must hold a number.",
     );
     await (await spawnLab(program, home, ['--data-dir', lab, '--nodes=1', '--salvage'])).stop();
-    expect(await readFile(path.join(lab, 'format-version'), 'utf8')).toBe('3\n');
+    expect(await readFile(path.join(lab, 'format-version'), 'utf8')).toBe('4\n');
   });
 });
 

@@ -9,6 +9,8 @@ const filesMax = 32;
 
 /** A module that comes with Redis 8, such as `/usr/local/lib/redis/modules/rejson.so`. */
 const bundledModule = /(?:^|\/)(?:redisbloom|redisearch|redistimeseries|rejson)\.so$/;
+/** Without these lines, a server would admit clients that the user has meant to shut out. */
+const unsafeToSkip = /^(?:user|aclfile|tls-port|requirepass)\b/i;
 /** A setting of such a module, such as `search-timeout`. */
 const moduleSetting = /^(?:search|ts|bf|cf|vset)-/;
 
@@ -80,6 +82,10 @@ class SettingsReader {
       if (!(error instanceof RedisError)) throw error;
       const title = `*** FATAL CONFIG FILE ERROR (Redis ${this.settings.version ?? '7.0.15'}) ***`;
       const reason = error.message.replace('ERR ', '');
+      if (this.process.system.spec.isLenient && !unsafeToSkip.test(line)) {
+        this.process.post(2, `drydock: '${line}': ${reason}\n`);
+        return undefined;
+      }
       throw new StartFailure(`${title}\nReading the configuration file, at line ${number}\n>>> '${line}'\n${reason}`);
     }
   }

@@ -30,7 +30,9 @@ export function daemonize({ process, settings }: RedisState, program: Program): 
 /** Listens on each address of `bind`. If that fails, logs why and returns false. */
 export function listen(server: RedisState, serve: Parameters<typeof acceptConnections>[2]): boolean {
   const port = Number(server.settings.get('port'));
-  if (port === 0 || server.settings.get('bind') === '') {
+  const listensNowhere = port === 0 || server.settings.get('bind') === '';
+  if (listensNowhere && server.process.system.spec.isLenient) return true;
+  if (listensNowhere) {
     const hasSocket = server.settings.get('unixsocket') !== '';
     server.log(
       hasSocket

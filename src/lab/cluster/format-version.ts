@@ -11,7 +11,7 @@ import { hasFirstFormatFiles, ranWithoutFormatCheck } from './migrations/uncheck
  * The format of everything in a lab's folder. Raise it once in a release that adds a migration, or makes another change
  * that an earlier release would misread, such as a new kind of record or another major version of PostgreSQL.
  */
-const formatVersion = 3;
+const formatVersion = 4;
 /** The format of the store's files, which their names end with. */
 const storeFormatVersion = 2;
 const versionFile = 'format-version';

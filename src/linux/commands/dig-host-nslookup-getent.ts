@@ -125,7 +125,9 @@ export const host = defineCommand({
 });
 
 /** nslookup of busybox, or else of BIND. Unlike busybox's, it reports a name that no domain has only once. */
-export const nslookup = defineNslookup((process) => hasBusybox(process) && !hasBind(process));
+export const nslookup = defineNslookup(
+  (process) => hasBusybox(process) && !hasBind(process) && !process.system.spec.isLenient,
+);
 
 /** nslookup of busybox up to 1.28, which searches as other programs do. */
 export const oldNslookup = defineNslookup(() => false);

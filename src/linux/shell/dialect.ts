@@ -32,7 +32,7 @@ const missing: Readonly<Record<ShellFlavor, ReadonlySet<string>>> = {
 export function shellLacks(process: Process, flavor: ShellFlavor, feature: string): boolean {
   const { encoding, syntax } = process.system.spec.profile;
   if (feature === 'CRLF') return encoding === 'linux';
-  if (syntax === 'permissive' || !missing[flavor].has(feature)) return false;
+  if (syntax === 'permissive' || process.system.spec.isLenient || !missing[flavor].has(feature)) return false;
   if (process.system.host.originalImage?.hasBashAsSh(process)) return false;
   if (feature !== 'set -o pipefail') return true;
   const { id, release } = distributionOf(process);

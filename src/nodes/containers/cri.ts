@@ -168,6 +168,8 @@ export interface ContainerConfig extends ContainerLimits {
   readonly privileges?: Privileges;
   /** True if PID 1 ignores signals that it does not handle, as in Linux. Default: as the runtime's options say. */
   readonly strictInit?: boolean;
+  /** True if it may use the commands, flags and settings that its original image lacks. */
+  readonly isLenient?: boolean;
   readonly owner?: ContainerOwner;
   /** The id of a container whose processes this one sees. */
   readonly targetId?: string;

@@ -32,7 +32,7 @@ export function startMain(container: Container): void {
     return new RuntimeError('CannotRun', text);
   };
   const { memoryLimitBytes = 0 } = container.config;
-  if (memoryLimitBytes > 0 && memoryLimitBytes < memoryBytesMin)
+  if (memoryLimitBytes > 0 && memoryLimitBytes < memoryBytesMin && !container.config.isLenient)
     throw fail('container init was OOM-killed (memory limit too low?)');
   let found: FindResult;
   try {

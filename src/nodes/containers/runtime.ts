@@ -167,6 +167,7 @@ export class Runtime implements RuntimeService {
       user: sharedUser(containerUser(image.image.root, image.image.config.user, config.runAs, config.privileges)),
       privileges: config.privileges,
       strictInit: config.strictInit,
+      isLenient: config.isLenient,
       isOfLesson: () => config.owner !== undefined && this.spec.options?.isOfLesson?.(config.owner) === true,
       isBuildStep: config.isBuildStep,
       observer: config.observer,

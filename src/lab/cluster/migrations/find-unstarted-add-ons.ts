@@ -10,29 +10,20 @@ import {
   jobs,
   type KubernetesObject,
   namespaces,
-  nodes,
   type PodSpec,
   pods,
   statefulSets,
 } from '../../../kubernetes/api/index.ts';
+import { ranBefore } from './node-runtimes.ts';
 import type { StoredObjects } from './stored-objects.ts';
 
 /** Releases 0.6 to 0.8 listed such add-ons on their Namespace, as words of the form WORKLOAD_UID=IMAGE. */
 export const heldAnnotation = 'lab.drydock.dev/held-add-ons';
-/** A Node's runtime in the releases that had no images of add-ons, such as drydock://0.4.0. */
-const runtimeWithoutAddOns = /^drydock:\/\/0\.[0-4]\./;
 
 /** The add-ons that were installed with a release before 0.5 and have never run, as words of `heldAnnotation`. */
 export function findUnstartedAddOns(objects: StoredObjects): ReadonlySet<string> {
   const listed = objects.map(namespaces, ({ metadata }) => metadata.annotations?.[heldAnnotation]?.split(' ') ?? []);
-  return new Set([...listed.flat(), ...(ranWithoutAddOns(objects) ? findInWorkloads(objects) : [])]);
-}
-
-function ranWithoutAddOns(objects: StoredObjects): boolean {
-  const runtimes = objects
-    .map(nodes, ({ status }) => String(status?.nodeInfo?.containerRuntimeVersion))
-    .filter((runtime) => runtime.startsWith('drydock://'));
-  return runtimes.length > 0 && runtimes.every((runtime) => runtimeWithoutAddOns.test(runtime));
+  return new Set([...listed.flat(), ...(ranBefore(objects, 5) ? findInWorkloads(objects) : [])]);
 }
 
 function findInWorkloads(objects: StoredObjects): readonly string[] {

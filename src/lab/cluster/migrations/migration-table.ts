@@ -1,6 +1,7 @@
 import { addStrictArp, labelGatewayDefinitions } from './built-in-objects.ts';
 import { convertFirstStore, setOlderStoreAside } from './first-store.ts';
 import type { LabFolder } from './lab-folder.ts';
+import { keepDatabasesRunning } from './lenient-databases.ts';
 import { completeNodeDisks } from './node-disks.ts';
 import { pinFormerDigests } from './former-digests.ts';
 import { correctHelmApiVersions } from './helm-releases.ts';
@@ -32,4 +33,5 @@ export const migrations: readonly Migration[] = [
   { objects: pauseRefusedDownloads },
   { objects: correctHelmApiVersions },
   { objects: pinFormerDigests },
+  { objects: keepDatabasesRunning },
 ];

@@ -2,27 +2,20 @@ import { jsonEqual } from '../../../base/index.ts';
 import {
   type Container,
   controllerOf,
-  controllerRevisions,
-  daemonSets,
-  type Deployment,
-  deployments,
   jobs,
   type KubernetesObject,
   namespaces,
   type Pod,
   type PodSpec,
   pods,
-  type ResourceRef,
   replicaSets,
-  statefulSets,
 } from '../../../kubernetes/api/index.ts';
 import { findUnstartedAddOns, heldAnnotation, replacesBuiltIn } from './find-unstarted-add-ons.ts';
+import { updatePodTemplates } from './pod-templates.ts';
 import type { StoredObjects } from './stored-objects.ts';
 
 const gate = 'lab.drydock.dev/installed-before-update';
 
-/** Whatever has a pod template where a Deployment has it. */
-type Templated = Pick<Deployment, 'spec'>;
 type IsUnstarted = (container: Container) => boolean;
 
 /**
@@ -44,18 +37,17 @@ export function switchOffUnstartedAddOns(objects: StoredObjects): void {
     return next;
   };
 
-  // Each copy of a template changes too, so that no controller takes it for a rollout.
-  for (const ref of [deployments, replicaSets, daemonSets, statefulSets] as ResourceRef<KubernetesObject>[])
-    objects.update(ref, (workload) => noted(templateOff(workload as Deployment, testFor(workload))));
-  objects.update(controllerRevisions, (revision) => {
-    const data = templateOff(revision.data as unknown as Templated, testFor(revision));
-    return data && ({ ...revision, data } as unknown as typeof revision);
+  updatePodTemplates(objects, (template, holder) => {
+    const spec = template.spec && specOff(template.spec, testFor(holder));
+    if (spec !== undefined) noted(holder);
+    return spec && { ...template, spec };
   });
   // A Job's template can't be changed back.
   objects.update(jobs, (job) => {
     const isWaiting =
       !job.spec.suspend && !job.status?.conditions?.some(({ type }) => /^(?:Complete|Failed)$/.test(type));
-    return isWaiting && templateOff(job, testFor(job))
+    const { spec } = job.spec.template;
+    return isWaiting && spec && specOff(spec, testFor(job))
       ? noted({ ...job, spec: { ...job.spec, suspend: true } })
       : undefined;
   });
@@ -65,12 +57,6 @@ export function switchOffUnstartedAddOns(objects: StoredObjects): void {
     const { [heldAnnotation]: held, ...annotations } = namespace.metadata.annotations ?? {};
     return held === undefined ? undefined : { ...namespace, metadata: { ...namespace.metadata, annotations } };
   });
-}
-
-function templateOff<T extends { spec: Pick<Deployment['spec'], 'template'> }>(owner: T, isUnstarted: IsUnstarted) {
-  const { template } = owner.spec;
-  const spec = template.spec && specOff(template.spec, isUnstarted);
-  return spec && { ...owner, spec: { ...owner.spec, template: { ...template, spec } } };
 }
 
 function podOff(pod: Pod, isUnstarted: IsUnstarted): Pod | undefined {

@@ -119,7 +119,7 @@ export class ContainerList {
       ...(changes.length > 0 && { changes: changes.slice(0, valueChangesMax) }),
       createdMs: around.world.clock.nowMs(),
       imageId: image.id,
-      obeysModes: true,
+      isStrict: true,
       state: 'created',
       startedMs: 0,
       finishedMs: 0,

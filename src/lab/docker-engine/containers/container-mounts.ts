@@ -66,13 +66,13 @@ function parseBind(bind: string): MountSpec {
 }
 
 /**
- * Opens a mount. An empty volume gets what the image has at its place. `obeysModes` is that of the container's record.
+ * Opens a mount. An empty volume gets what the image has at its place. `isStrict` is that of the container's record.
  */
 export async function openMount(
   { around, volumes, openBindAttributes }: Engine,
   spec: MountSpec,
   image: FolderNode,
-  obeysModes: boolean,
+  isStrict: boolean,
 ): Promise<OpenMount> {
   const mount = {
     containerPath: spec.Target,
@@ -84,7 +84,7 @@ export async function openMount(
   if (mount.isBind)
     try {
       const [given, attributes] = await Promise.all([around.openFolder(spec.Source), openBindAttributes()]);
-      const volume = createBindVolume(obeysModes ? given : withRunnableScripts(given), attributes);
+      const volume = createBindVolume(isStrict ? given : withRunnableScripts(given), attributes);
       volume.reserveRoom = (bytes) => bytes < 0 || around.world.disk.reserve.hasRoomIn(spec.Source, given, bytes);
       const part = given.onlyFile === undefined ? {} : { subPath: given.onlyFile };
       return { ...mount, ...part, volume, save: attributes.save };

@@ -14,8 +14,8 @@ export interface ContainerRecord {
   readonly changes?: CreateRequest['DrydockValueChanges'];
   readonly host: CreateRequest['HostConfig'];
   readonly mounts: readonly MountSpec[];
-  /** Missing if a release has created it that let every file of a bind mount run. */
-  readonly obeysModes?: true;
+  /** Missing if a release before 0.10 has created it. It may then rely on what its original image refuses. */
+  readonly isStrict?: true;
   /** Its aliases, by the name of each network. */
   networks: Readonly<Record<string, readonly string[]>>;
   state: 'created' | 'running' | 'restarting' | 'exited';

@@ -68,6 +68,7 @@ export async function createTask(
       privileges: privilegesOf(host),
       // Under an init program, the container's own program is not PID 1.
       ...(host.Init === true ? { strictInit: false } : strictInitIn(config.Labels)),
+      isLenient: record.isStrict !== true,
       owner: { createdMs: record.createdMs },
       ...(host.Memory > 0 ? { memoryLimitBytes: host.Memory } : {}),
       cpuLimitCores: Math.max(0, host.NanoCpus) / 1e9,

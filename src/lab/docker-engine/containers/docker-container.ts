@@ -338,7 +338,7 @@ export class DockerContainer {
     const { engine, record } = this;
     const { root, layer } = await this.openLayer();
     const mounts = await Promise.all(
-      record.mounts.map((spec) => openMount(engine, spec, root, record.obeysModes === true)),
+      record.mounts.map((spec) => openMount(engine, spec, root, record.isStrict === true)),
     );
     layer.volume.slowSync = layer.save;
     for (const { volume, save } of mounts) volume.slowSync = save;

@@ -99,6 +99,8 @@ export interface SystemSpec {
   readonly privileges?: Privileges | undefined;
   /** Replaces the host's `ignoresSignalsAtInit` for this container. */
   readonly strictInit?: boolean | undefined;
+  /** True if it may use the commands, flags and settings that its original image lacks. */
+  readonly isLenient?: boolean | undefined;
   /** Returns true if the container is a lesson's. Without `strictInit`, a signal then ends its PID 1 on any host. */
   readonly isOfLesson?: (() => boolean) | undefined;
   /** The processes of other containers that this one joins. */
@@ -475,7 +477,7 @@ export class System {
   /** Like tryFind, but it hides the lab's programs that the original image lacks. */
   private findCommandFile(path: string): FileSystemNode | undefined {
     const node = this.tryFind(path);
-    if (node?.kind !== 'file' || this.spec.missingCommandHint) return node;
+    if (node?.kind !== 'file' || this.spec.missingCommandHint || this.spec.isLenient) return node;
     const isHidden = this.host.originalImage?.lacksCommand(this, path) && firstLine(node).startsWith(programMark);
     return isHidden ? undefined : node;
   }

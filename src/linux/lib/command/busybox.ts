@@ -32,7 +32,7 @@ export function checkAppletFlag(process: Process, spelling: string, problem?: st
 
 /** True if the process is an applet of BusyBox, and that has no such flag. */
 export function appletLacks(process: Process, spelling: string): boolean {
-  if (spelling === '--help' || !hasBusybox(process)) return false;
+  if (spelling === '--help' || process.system.spec.isLenient || !hasBusybox(process)) return false;
   acceptedByApplet ??= new Map(
     Object.entries(flagsByApplets).flatMap(([names, flags]) =>
       words(names).map((name) => [name, new Set(words(flags))]),

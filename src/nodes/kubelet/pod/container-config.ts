@@ -1,4 +1,4 @@
-import { differenceReason, strictInitIn } from '../../../base/index.ts';
+import { differenceReason, lenientAnnotation, strictInitIn } from '../../../base/index.ts';
 import type { Container } from '../../../kubernetes/api/index.ts';
 import type { ContainerConfig, ImageState } from '../../containers/index.ts';
 import { hostPathOf } from '../volumes/host-path.ts';
@@ -91,6 +91,7 @@ export async function containerConfig(
     ...(privileges === undefined ? {} : { privileges }),
     ...(targetId === undefined ? {} : { targetId }),
     ...strictInitIn(pod.metadata.annotations),
+    ...(pod.metadata.annotations?.[lenientAnnotation] === 'true' && { isLenient: true }),
     owner: { namespace, createdMs: Date.parse(pod.metadata.creationTimestamp) },
     endsWhenHeld: true,
     ...limitsIn(owner.worker.allocated, spec.name),

@@ -62,14 +62,14 @@ it('migrates a lab whose power has failed at any write of an earlier attempt', a
     expect((await versionOf(disk)) === '2\n' ? [oldKeys] : [oldKeys, newKeys]).toContainEqual(keys);
 
     expect(await open(disk)).toEqual(newKeys);
-    expect(await versionOf(disk)).toBe('3\n');
+    expect(await versionOf(disk)).toBe('4\n');
     expect(await disk.list('')).not.toContain('migrating');
   });
   expect(count).toBeGreaterThan(3);
 });
 
 it("leaves a lab of today's format alone, unless 0.1.0 has run there since", async () => {
-  const disk = await labOfFormat(3);
+  const disk = await labOfFormat(4);
   expect(await open(disk)).toEqual(oldKeys);
   const status = { nodeInfo: { containerRuntimeVersion: 'drydock://0.1.0' } };
   await withStore(disk, (store) => put(store, '/registry/minions/node-1', { status }));
