@@ -1,5 +1,5 @@
-import { serverText } from '../../base/index.ts';
-import { FileError, folderName, type Process, warnOfDifference } from '../../linux/kernel/index.ts';
+import { databaseDifferences } from '../../base/index.ts';
+import { FileError, folderName, type Process, reportDifference } from '../../linux/kernel/index.ts';
 import { fileErrorOf, scriptLinesOf, StartFailure, warnOfFlag, writeErrorIn } from '../../linux/lib/index.ts';
 import { refuse } from './redis-command.ts';
 import { type KnownSetting, RedisSettings, refuseSetting } from './redis-settings.ts';
@@ -25,8 +25,7 @@ export async function readRedisSettings(process: Process): Promise<RedisSettings
     const setting = await reader.readLine(line, ++number);
     if (setting?.support === 'ignored') warnOfFlag(process, `--${setting.name}`);
   }
-  if (settings.get('unixsocket') !== '')
-    warnOfDifference(process, serverText("also listen on a Unix socket, but the lab's Redis has only its TCP port"));
+  if (settings.get('unixsocket') !== '') reportDifference(process, databaseDifferences.redisSocket());
   return settings;
 }
 
