@@ -117,8 +117,11 @@ describe('a server text', () => {
 
   it('is translated inside another', () =>
     expect(
-      translate('drydock: With real Docker this would fail: nft needs root and the capability NET_ADMIN.', 'program'),
-    ).toBe('drydock: 실제 도커에서는 실패합니다. nft에는 root와 NET_ADMIN 권한이 필요합니다.'));
+      translate(
+        'drydock: With real Docker this would stop at a question if other packages had to change. Add -y.',
+        'program',
+      ),
+    ).toBe('drydock: 실제 도커에서는 다른 패키지도 바꿔야 할 때 확인 질문에서 멈춥니다. -y를 붙이세요.'));
 
   it.each([
     'Did you mean this?',

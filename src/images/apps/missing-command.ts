@@ -1,10 +1,10 @@
-import { commandGapText, serverText } from '../../base/index.ts';
+import { serverText, programDifferences } from '../../base/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { programName } from '../../linux/lib/index.ts';
 
 /** Stands in for a command that the lab lacks. The event is for scripts that discard the message. */
 export const missingCommand: Program = (process) => {
-  const text = commandGapText(programName(process));
+  const { text } = programDifferences.missingCommand(programName(process));
   process.system.noteDifference(text);
   return process.complain(text, 127);
 };

@@ -1,6 +1,6 @@
 // A placeholder stores nothing, but it needs the variables, folders and capabilities that its original needs.
-import { serverText } from '../../base/index.ts';
-import type { Process } from '../../linux/kernel/index.ts';
+import { databaseDifferences } from '../../base/index.ts';
+import { type Process, reportDifference } from '../../linux/kernel/index.ts';
 import {
   dropRoot,
   errnoOf,
@@ -38,12 +38,7 @@ async function startMysql(process: Process, name: string): Promise<string | unde
   const address = /^[^,]+$/.exec(flag(process, 'bind-address') ?? '')?.[0];
   warnOfMemoryLimit(process, name, name === 'mysql' ? 200 : 64);
   if (!isFromEntrypoint(process)) {
-    process.post(
-      2,
-      serverText(
-        "On a real cluster this would fail as root, or with an empty data folder, unless the image's entrypoint starts the server. `command` replaces the entrypoint; `args` keeps it.\n",
-      ),
-    );
+    reportDifference(process, databaseDifferences.mysqlWithoutEntrypoint());
     checkMysqlPassword(process, name);
     return address;
   }

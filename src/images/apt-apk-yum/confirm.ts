@@ -1,6 +1,6 @@
-import { serverText } from '../../base/index.ts';
-import { type Process, unlessFileError, warnOfDifference } from '../../linux/kernel/index.ts';
-import { readSetting } from '../../linux/lib/index.ts';
+import { packageDifferences } from '../../base/index.ts';
+import { type Process, unlessFileError, reportDifference } from '../../linux/kernel/index.ts';
+import { programName, readSetting } from '../../linux/lib/index.ts';
 import { readAnswer } from '../../linux/commands/index.ts';
 import type { PackageRequest } from './package-flags.ts';
 import type { Manager } from './packages.ts';
@@ -26,7 +26,7 @@ export async function confirm(
   const isTyped = process.file(0)?.terminal !== undefined;
   if (open.every((name) => isAptInstall && uncertain.test(name))) {
     if (!isTyped && (open.length > 0 || /upgrade|update/.test(action)))
-      warnOfDifference(process, serverText('stop at a question if other packages had to change. Add -y'));
+      reportDifference(process, packageDifferences.possibleQuestion(programName(process)));
     return true;
   }
   await process.print(manager === 'apt' ? 'Do you want to continue? [Y/n] ' : 'Is this ok [y/N]: ');

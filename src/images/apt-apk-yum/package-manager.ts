@@ -1,5 +1,5 @@
-import { otherLanguage, otherLanguageText, serverText } from '../../base/index.ts';
-import { fileBytes, type FileSystem, folderName, type Process, warnOfDifference } from '../../linux/kernel/index.ts';
+import { otherLanguage, otherLanguageText, serverText, packageDifferences } from '../../base/index.ts';
+import { fileBytes, type FileSystem, folderName, type Process, reportDifference } from '../../linux/kernel/index.ts';
 import { type LayerEntry, toNode } from '../image.ts';
 import { defineCommand, printResult, programName, takeStep } from '../../linux/lib/index.ts';
 import { apkFlags, aptFlags, type PackageRequest, plainAptFlag, yumFlags } from './package-flags.ts';
@@ -99,12 +99,8 @@ async function runRequest(process: Process, manager: Manager, request: PackageRe
   if (refusal !== undefined) return fail(refusal);
   if (!(await confirm(process, manager, request, request.onlyUpgrades ? [] : changed))) return 1;
   if (request.words.some((word) => word.includes('=')))
-    warnOfDifference(process, serverText('fail unless the distribution still has exactly that version of the package'));
-  if (!adds && missing.length > 0)
-    warnOfDifference(
-      process,
-      serverText('remove more: the lab keeps the packages of a --virtual group, and skips unknown names'),
-    );
+    reportDifference(process, packageDifferences.pinnedVersion(programName(process)));
+  if (!adds && missing.length > 0) reportDifference(process, packageDifferences.unknownRemoval(programName(process)));
   for (const [name, found] of packages) {
     if (request.onlyUpgrades) continue;
     if (request.isDryRun) {

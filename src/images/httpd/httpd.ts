@@ -1,6 +1,6 @@
-import { serverText } from '../../base/index.ts';
+import { httpdDifferences } from '../../base/index.ts';
 import { NetworkError } from '../../linux/kernel/net/index.ts';
-import { type Process, resolvePath } from '../../linux/kernel/index.ts';
+import { DeviceFile, noteCause, type Process, resolvePath, reportDifference } from '../../linux/kernel/index.ts';
 import {
   bindErrno,
   defineCommand,
@@ -22,14 +22,14 @@ import { defaultHttpdConfig, type HttpdConfig, noSocketsText, readHttpdConfig } 
 import { writePidFile } from './pid-file.ts';
 import { certificateChooser } from './virtual-hosts.ts';
 import { respond } from './respond.ts';
-import { serve } from '../apps/web-app.ts';
+import { listenHttp, warnOfUnreadFlags } from '../apps/web-app.ts';
 import { refuseAsCalled } from '../refuse-as-called.ts';
 import { lenient } from '../apps/lenient-command.ts';
 
 /** httpd: serves files and proxies requests, with Apache's messages and its usual directives. */
 export const httpd = defineCommand({
   ...lenient({
-    summary: 'Serve files over HTTP, always in the foreground',
+    summary: 'Serve files over HTTP',
     details:
       'Only the httpd image reads a configuration. The package of a distribution\nserves /var/www/html on port 80. The only action of -k is start.',
     helpFlags: '-h',
@@ -39,51 +39,55 @@ export const httpd = defineCommand({
         '-c': flag.text('-c DIRECTIVE', 'Add a directive to the configuration'),
         '-C': flag.text('-C DIRECTIVE', 'The same as -c'),
       }),
-      mode: flag.noEffect('-DFOREGROUND, -D NAME, -k start', 'it always starts in the foreground'),
+      mode: flag.noEffect(
+        '-DFOREGROUND, -D NAME, -k start',
+        'only FOREGROUND counts: without it, httpd goes to the background',
+      ),
     },
     async run(process, { configuration }) {
       const action = process.args.find((arg) => /^(?:-[tvVlLMS]|stop|restart|graceful.*|configtest|status)$/.test(arg));
       if (action !== undefined) throw unsupported(action);
-      if (!process.args.some((arg) => /foreground$|NO_DETACH$|^-X$/i.test(arg)))
-        process.post(
-          2,
-          serverText(
-            "The lab's httpd stays in the foreground. On a real cluster this would go to the background, and a container ends with its main process. Add -DFOREGROUND.\n",
-          ),
-        );
+      const isDaemon = !process.args.some((arg) => /foreground$|NO_DETACH$|ONE_PROCESS$|^-X$/i.test(arg));
+      const server = isDaemon ? forkDaemon(process) : process;
       try {
-        start(
-          process,
-          await (process.variable('HTTPD_PREFIX') === undefined ? fixedConfig : imageConfig)(process, configuration),
-        );
+        const config = await (isOfImage(process) ? imageConfig : fixedConfig)(process, configuration);
+        for (const { address, port } of config.listeners) checkBind(process, port, address);
+        if (isOfImage(process)) writePidFile(server, 'httpd', resolvePath(config.serverRoot, config.pidFile));
+        warnOfUnreadFlags(process);
+        start(server, config);
       } catch (error) {
+        if (isDaemon) server.finish(1);
         return reportStartFailure(process, error);
       }
-      return process.exited;
+      if (!isDaemon) return process.exited;
+      if (process.isInit) noteCause(process, httpdDifferences.daemonAsMainProcess());
+      return 0;
     },
   }),
   refuse: refuseAsCalled,
 });
 
+/** False for a distribution's package. */
+const isOfImage = (process: Process): boolean => process.variable('HTTPD_PREFIX') !== undefined;
+
+/** The server's process in the background. Only the image's configuration leads the logs to the caller's output. */
+function forkDaemon(process: Process): Process {
+  const { system, args, environment, workingFolder } = process;
+  const daemon = system.createProcess({ args, environment, workingFolder, files: process.inheritFiles() });
+  for (const descriptor of isOfImage(process) ? [0] : [0, 1, 2]) daemon.setFile(descriptor, new DeviceFile());
+  return daemon;
+}
+
 async function imageConfig(process: Process, flags: readonly FlagUse<string>[]): Promise<HttpdConfig> {
   const directives = flags.filter(({ name }) => name !== '-f').map(({ value }) => value);
   const path = flags.findLast(({ name }) => name === '-f')?.value ?? 'conf/httpd.conf';
-  const config = await readHttpdConfig(process, path, directives);
-  writePidFile(process, 'httpd', resolvePath(config.serverRoot, config.pidFile));
-  return config;
+  return readHttpdConfig(process, path, directives);
 }
 
 /** For a distribution's package, and for images that were built on an httpd without httpd.conf. */
 function fixedConfig(process: Process, flags: readonly FlagUse<string>[]): HttpdConfig {
   const error = writeErrorIn(process, '/var/log');
-  if (error)
-    process.post(
-      2,
-      serverText(
-        'On a real cluster this would fail unless Apache may write its logs and its pid file (/var/log: {0}).\n',
-        error.message,
-      ),
-    );
+  if (error) reportDifference(process, httpdDifferences.unwritableLogs(error.message));
   for (const name of new Set(flags.map(({ name }) => name))) warnOfFlag(process, name);
   return defaultHttpdConfig(
     process.variable('HTTPD_VERSION') === undefined ? '/var/www/html' : '/usr/local/apache2/htdocs',
@@ -103,10 +107,10 @@ function start(process: Process, config: HttpdConfig): void {
     return response;
   };
   for (const { address, port } of config.listeners) {
-    checkBind(process, port, address);
+    checkBind(process, port, address); // two lines of the configuration may overlap
     const tls = () => certificateChooser(config, port);
     const options = { stopsCleanly: true, server: config.product, address, tls };
-    void serve(process, port, (request) => answer(port, request), options);
+    void listenHttp(process, port, (request) => answer(port, request), options);
   }
   logError(process, "[notice] the lab's own HTTP server in httpd's place: resuming normal operations");
   if (user.uid === 0 && !maySwitchUser(process))

@@ -1,9 +1,9 @@
 // The checks that compare directives with each other, and the warnings about what the lab's nginx ignores.
-import { serverText } from '../../base/index.ts';
+import { nginxDifferences, type DifferenceNote } from '../../base/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { checkVariables } from './check-variables.ts';
-import { configError, located, NginxConfigError } from './config-error.ts';
+import { configError, type ConfigWarning, located, NginxConfigError } from './config-error.ts';
 import { isOlderThan } from './invocation.ts';
 import { type Directive, flatten } from './parse.ts';
 import { readListen } from './servers.ts';
@@ -13,7 +13,7 @@ const warningsMax = 50;
 const deprecatedHttp2 = 'the "listen ... http2" directive is deprecated, use the "http2" directive instead';
 
 /** Throws NginxConfigError. Returns the warnings for the log. */
-export function* checkConfig(process: Process, top: readonly Directive[]): Work<readonly string[]> {
+export function* checkConfig(process: Process, top: readonly Directive[]): Work<readonly ConfigWarning[]> {
   const all = flatten(top);
   const named = (name: string) => all.filter((each) => each.name === name);
   refuseRepeats(named('upstream'), 'duplicate upstream');
@@ -29,28 +29,14 @@ export function* checkConfig(process: Process, top: readonly Directive[]): Work<
       .filter(({ args }) => args.includes('http2') && !isOlderThan(process, 25, 1))
       .map((listen) => located(deprecatedHttp2, listen)),
     ...ignoredWarnings(all),
-    ...(emptyVariables.length === 0
-      ? []
-      : [
-          serverText(
-            "the lab's nginx leaves ${0} empty. On a real cluster this would have a value.",
-            emptyVariables.join(', $'),
-          ),
-        ]),
-    ...(upgrade === undefined
-      ? []
-      : [
-          serverText(
-            '{0}. On a real cluster this would use HTTP/1.0, which many WebSocket servers refuse.',
-            located('Upgrade without "proxy_http_version 1.1"', upgrade),
-          ),
-        ]),
+    ...(emptyVariables.length === 0 ? [] : [nginxDifferences.emptyLogVariables(emptyVariables)]),
+    ...(upgrade === undefined ? [] : [nginxDifferences.upgradeOverHttp10((text) => located(text, upgrade))]),
     ...conflicts,
   ].slice(0, warningsMax);
 }
 
-function ignoredWarnings(all: readonly Directive[]): Iterable<string> {
-  const warnings = new Map<string, string>();
+function ignoredWarnings(all: readonly Directive[]): Iterable<DifferenceNote> {
+  const warnings = new Map<string, DifferenceNote>();
   for (const directive of all) {
     const { name, args } = directive;
     const isIgnored = args[0] !== 'off' && notedDirectives.includes(name);
@@ -58,10 +44,7 @@ function ignoredWarnings(all: readonly Directive[]): Iterable<string> {
     if (word && !warnings.has(word))
       warnings.set(
         word,
-        serverText(
-          '{0}. On a real cluster this would take effect.',
-          located(serverText('the lab\'s nginx ignores "{0}"', word), directive),
-        ),
+        nginxDifferences.ignoredDirective(word, (text) => located(text, directive)),
       );
   }
   return warnings.values();

@@ -1,4 +1,5 @@
-import { FileError } from '../../linux/kernel/index.ts';
+import type { DifferenceNote } from '../../base/index.ts';
+import { FileError, type Process, reportDifference } from '../../linux/kernel/index.ts';
 
 /** A line of a configuration. The file is empty for the directives of `-g`. */
 export interface Place {
@@ -13,6 +14,16 @@ export class NginxConfigError extends Error {
     super(message);
     this.level = level;
   }
+}
+
+/** nginx's own warning about a configuration, or a note of the lab. */
+export type ConfigWarning = string | DifferenceNote;
+
+/** Gives the text of each warning to `log`. The lab's notes also become events of the pod. */
+export function logWarnings(process: Process, warnings: readonly ConfigWarning[], log: (text: string) => void): void {
+  for (const warning of warnings)
+    if (typeof warning === 'string') log(warning);
+    else reportDifference(process, warning, log);
 }
 
 /** A message with its place, as nginx writes it. */

@@ -6,7 +6,7 @@ import { readAccessRule } from './access.ts';
 import { type Block, emptyBlock, readBlock, setting } from './block.ts';
 import { CacheZone } from './cache-zone.ts';
 import { readBytes } from './units.ts';
-import { configError, located, NginxConfigError } from './config-error.ts';
+import { configError, located, NginxConfigError, type ConfigWarning } from './config-error.ts';
 import { type Directive, type Pattern, flatten, readPattern } from './parse.ts';
 import { fromPrefix, nginxOptions } from './invocation.ts';
 import { defaultRuntimeFiles, readRuntimeFiles, type RuntimeFiles } from './runtime-files.ts';
@@ -34,7 +34,7 @@ export interface Config {
   readonly isDaemon: boolean;
   /** False with `master_process off`. */
   readonly hasWorkers: boolean;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly ConfigWarning[];
 }
 
 /** One `map SOURCE $variable { }` or `geo $variable { }` block. */

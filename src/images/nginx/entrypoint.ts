@@ -1,4 +1,4 @@
-import { decodeText, encodeText, serverText } from '../../base/index.ts';
+import { decodeText, encodeText, nginxDifferences } from '../../base/index.ts';
 import { FileError, mayWrite, type Process, type Program, unlessFileError } from '../../linux/kernel/index.ts';
 import { compileExpression, doWork, execCommand, giveWay, PatternError, runCommand } from '../../linux/lib/index.ts';
 import { nginx } from './nginx.ts';
@@ -45,9 +45,7 @@ async function runHooks(process: Process): Promise<number> {
     else if (!/\.(?:env)?sh$/.test(name)) log(process, `${self}: Ignoring ${path}`);
     else if ((node.mode & 0o111) === 0) log(process, `${self}: Ignoring ${path}, not executable`);
     else if (name.endsWith('.envsh'))
-      await process.print(
-        serverText('{0}: The lab ignores {1}. On a real cluster this would be sourced.\n', self, path),
-      );
+      code = await process.complain(`${self}: ERROR: ${nginxDifferences.sourcedScript(path).text}`);
     else {
       log(process, `${self}: Launching ${path}`);
       code = await runCommand(process, ['/bin/sh', '-c', '"$1"', self, path]);

@@ -1,5 +1,5 @@
-import { decodeText, serverText } from '../../base/index.ts';
-import { type Process, unlessFileError, warnOfDifference } from '../../linux/kernel/index.ts';
+import { decodeText, nginxDifferences } from '../../base/index.ts';
+import { type Process, unlessFileError, reportDifference } from '../../linux/kernel/index.ts';
 import { nginxFiles } from '../catalog/nginx.ts';
 import { hasBusybox, type HttpRequest } from '../../linux/lib/index.ts';
 import type { Config } from './config.ts';
@@ -15,11 +15,5 @@ export function warnOfIpv6Localhost(process: Process, { servers }: Config, port:
   // The real entry script adds an IPv6 listener to the image's own site, if that is unchanged.
   const site = unlessFileError(() => decodeText(process.system.files.readFile(defaultSite)));
   if (site === String(nginxFiles[defaultSite]).replace('80;', `${port};`)) return;
-  warnOfDifference(
-    process,
-    serverText(
-      'often be refused: Alpine\'s wget takes localhost for ::1. Call 127.0.0.1, or add "listen [::]:{0};"',
-      port,
-    ),
-  );
+  reportDifference(process, nginxDifferences.ipv6Localhost(port));
 }

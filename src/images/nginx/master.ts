@@ -17,7 +17,7 @@ import { headerOf } from '../response-headers.ts';
 import { type Block, setting } from './block.ts';
 import { checkConfig } from './check-config.ts';
 import { type Config, defaultConfig, loadConfig } from './config.ts';
-import { NginxConfigError } from './config-error.ts';
+import { NginxConfigError, logWarnings } from './config-error.ts';
 import { errorPage, productName } from './error-pages.ts';
 import { type Exchange, newExchange } from './exchange.ts';
 import { version } from './invocation.ts';
@@ -82,7 +82,7 @@ export function runMaster(process: Process, configured: Config): 'resident' {
       openPorts(next);
       if (next.runtime.pidFile !== config.runtime.pidFile) writePidFile(process, next.runtime, process.pid);
       config = next;
-      for (const warning of config.warnings) logError(process, config, 'warn', warning);
+      logWarnings(process, next.warnings, (text) => logError(process, next, 'warn', text));
       notice('reconfiguring');
     } catch (error) {
       if (process.exitCode === undefined) logError(process, config, 'emerg', messageOf(error));

@@ -2,7 +2,7 @@ import { messageOf, ownValue } from '../../base/index.ts';
 import { DeviceFile, maySignal, type Process, unlessFileError } from '../../linux/kernel/index.ts';
 import { defineCommand, doWork, flag, printText } from '../../linux/lib/index.ts';
 import { type Config, defaultConfig, runsAsInImage } from './config.ts';
-import { NginxConfigError } from './config-error.ts';
+import { NginxConfigError, logWarnings } from './config-error.ts';
 import { configPath, fromPrefix, nginxOptions, setNginxOptions, version } from './invocation.ts';
 import { logError } from './logs.ts';
 import { readConfig, runMaster } from './master.ts';
@@ -51,7 +51,7 @@ async function reportFailure(process: Process, isTest: boolean, error: unknown):
 
 async function readAndWarn(process: Process): Promise<Config> {
   const config = await readConfig(process);
-  for (const warning of config.warnings) await process.complain(`nginx: [warn] ${warning}`);
+  logWarnings(process, config.warnings, (text) => process.post(2, `nginx: [warn] ${text}\n`));
   return config;
 }
 

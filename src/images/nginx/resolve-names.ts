@@ -1,4 +1,4 @@
-import { decodeText, serverText } from '../../base/index.ts';
+import { decodeText, nginxDifferences } from '../../base/index.ts';
 import { NetworkError } from '../../linux/kernel/net/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { giveWay, type HttpUrl, parseUrl } from '../../linux/lib/index.ts';
@@ -56,15 +56,7 @@ export async function resolveNames(process: Process, config: Config): Promise<Co
       const host = address.replace(/:\d+$/, '');
       if (!isLiteral(host)) await addressesOf({ host, port: 53 }, `resolver "${address}"`, resolver);
       else if (!nameServers(process).includes(host))
-        warnings.push(
-          serverText(
-            '{0}. On a real cluster this would not find the names of Services.',
-            located(
-              serverText("the lab's nginx asks the container's DNS server, not the resolver {0}", host),
-              resolver,
-            ),
-          ),
-        );
+        warnings.push(nginxDifferences.otherResolver(host, (text) => located(text, resolver)));
     }
   return { ...config, upstreams, warnings };
 }

@@ -1,5 +1,5 @@
 // The directives that the lab's nginx does not follow. All others work, or only tune nginx, or only configure one of these.
-import { serverText } from '../../base/index.ts';
+import { serverText, nginxDifferences } from '../../base/index.ts';
 import { words } from '../../linux/lib/index.ts';
 import type { Scope } from './check-directive.ts';
 
@@ -54,5 +54,5 @@ export function refusalOf(name: string, args: readonly string[], { context }: Sc
 
 /** The message that refuses a directive or a variable. */
 export function unsupported(name: string): string {
-  return serverText('the lab\'s nginx does not support "{0}"', name);
+  return nginxDifferences.unsupported(name).text;
 }

@@ -1,13 +1,12 @@
-import { serverText } from '../../base/index.ts';
+import { runtimeDifferences } from '../../base/index.ts';
 import { usagePeriodMs } from './node-messages.ts';
 import type { Process, SteadyUse } from '../../linux/kernel/index.ts';
 
 /** A report may be wrong, because the learner's program can send it too. */
 const useMax: SteadyUse = { cores: 64, memoryBytes: 2 ** 40 };
 
-const overLimitText = serverText(
-  'The program uses more CPU than its limit. On a real cluster this would be throttled, so it would start and answer more slowly.',
-);
+/** Only an event: the program may be writing its own output at that moment. */
+const overLimitText = runtimeDifferences.overCpuLimit().text;
 
 /**
  * Returns the function that takes the reports of a Node.js program. A program that computes without a break can't

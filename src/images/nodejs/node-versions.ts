@@ -1,7 +1,7 @@
-import { messageOf, serverText } from '../../base/index.ts';
+import { messageOf, serverText, runtimeDifferences } from '../../base/index.ts';
 import type { DownloadProgress, NodeBinary, Packages } from '../../platform/index.ts';
 import type { ImageReference } from '../../formats/index.ts';
-import type { Process } from '../../linux/kernel/index.ts';
+import { type Process, reportDifference } from '../../linux/kernel/index.ts';
 
 /** The preload does not run in older versions. */
 const majorMin = 14;
@@ -49,13 +49,12 @@ export async function chooseNode(packages: Packages | undefined, process: Proces
   if (packages === undefined || major < majorMin || major === majorOf(packages.ownNodeVersion)) return undefined;
   const binary = await process.block(packages.findNode(version));
   if (binary !== 'missing') return binary;
-  await process.complain(
-    serverText(
-      'drydock: {0}\ndrydock: On a real cluster this would fail if the code needs another Node.js than {1}.',
-      insteadText(packages, version, serverText('it is not downloaded. Try: docker pull node:{0}', version)),
-      version,
-    ),
+  const explanation = insteadText(
+    packages,
+    version,
+    serverText('it is not downloaded. Try: docker pull node:{0}', version),
   );
+  reportDifference(process, runtimeDifferences.otherNode(explanation, version));
   return undefined;
 }
 

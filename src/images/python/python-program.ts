@@ -3,12 +3,18 @@
 //   `signal.alarm` are missing. A program can't change its own user, or handle SIGQUIT. `-b`, `-d`, `-O`, `-S`, `-v`
 //   and `-X` only give a warning.
 import { dirname, join } from 'node:path';
-import { labFullCode, lazyLoad, messageOf, notStartedText, serverText } from '../../base/index.ts';
+import { labFullCode, lazyLoad, messageOf, notStartedText, serverText, runtimeDifferences } from '../../base/index.ts';
 import type { NodeBinary, PythonIndex, World } from '../../platform/index.ts';
 import type { PythonCalls } from '../nodejs/call-frames.ts';
 import { ChildRun, type ProcessFiles } from '../nodejs/child-run.ts';
 import { type RequestedProgram, findRequested, readRequest } from '../nodejs/node-children.ts';
-import { type Process, type Program, type SignalName, signalNumbers } from '../../linux/kernel/index.ts';
+import {
+  type Process,
+  type Program,
+  type SignalName,
+  signalNumbers,
+  reportDifference,
+} from '../../linux/kernel/index.ts';
 import { becomeProgram } from '../../linux/lib/index.ts';
 import { BytecodeCache } from './bytecode-cache.ts';
 import { minorVersion, pythonVersion } from './python-version.ts';
@@ -28,8 +34,6 @@ const fallbackNodeVersion = '24.19.0';
 interface PythonLab {
   readonly running: Set<Process>;
   readonly bytecode: BytecodeCache;
-  /** The containers whose log has told the version. */
-  readonly told: WeakSet<object>;
   /** Set when the lab's own Node.js could not run Python. */
   node?: NodeBinary;
 }
@@ -45,23 +49,14 @@ export function createPythonProgram(world: World, files: ProcessFiles | undefine
         serverText("python: Python 2 can't run in this lab. Use an image such as python:3.13"),
         126,
       );
-    const lab = labs.get(files) ?? { running: new Set(), bytecode: new BytecodeCache(), told: new WeakSet() };
+    const lab = labs.get(files) ?? { running: new Set(), bytecode: new BytecodeCache() };
     labs.set(files, lab);
     if (lab.running.size >= labProgramsMax) return process.complain(labIsFullText, 126);
     let end: number | RequestedProgram;
     lab.running.add(process);
     try {
-      if (minorVersion(named) !== minorVersion(pythonVersion) && !lab.told.has(process.system.table)) {
-        lab.told.add(process.system.table);
-        await process.complain(
-          serverText(
-            'drydock: Python {0} runs instead of {1}. The lab has only this version. On a real cluster this would fail if the code needs a newer Python than {2}.',
-            pythonVersion,
-            named,
-            minorVersion(named),
-          ),
-        );
-      }
+      if (minorVersion(named) !== minorVersion(pythonVersion))
+        reportDifference(process, runtimeDifferences.otherPython(pythonVersion, named, minorVersion(named)));
       end = await runPython(world, files, lab, process);
     } catch (error) {
       end = await process.complain(notStartedText(`python: can't run here: ${messageOf(error)}`), 126);

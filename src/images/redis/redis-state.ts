@@ -1,6 +1,6 @@
-import { serverText } from '../../base/index.ts';
+import { serverText, databaseDifferences } from '../../base/index.ts';
 import { type Connection, doWork, takeStep, type Work, words as wordsOf } from '../../linux/lib/index.ts';
-import { type Process, ProcessKilled } from '../../linux/kernel/index.ts';
+import { type Process, ProcessKilled, reportDifference } from '../../linux/kernel/index.ts';
 import { Chores } from './chores.ts';
 import { moduleCommand } from './command-names.ts';
 import { rankForEviction, recordUse } from './eviction.ts';
@@ -172,12 +172,7 @@ export class RedisState {
       this.process.signal('KILL');
       throw new ProcessKilled();
     }
-    if (limit < Infinity && maxmemory >= limit)
-      system.noteDifference(
-        serverText(
-          "The lab's Redis is full. On a real cluster this would grow until it is OOMKilled: set maxmemory below the memory limit.",
-        ),
-      );
+    if (limit < Infinity && maxmemory >= limit) reportDifference(this.process, databaseDifferences.redisFull());
 
     const candidates = this.master === undefined ? yield* rankForEviction(this) : [];
     for (const [count, { keys, key }] of candidates.entries()) {

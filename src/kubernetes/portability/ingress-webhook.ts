@@ -1,4 +1,4 @@
-// What the admission webhook of ingress-nginx refuses. ingress-nginx: CheckIngress.
+// What the admission webhook of ingress-nginx refuses (ingress-nginx: CheckIngress), and what the lab refuses besides.
 import type { Ingress } from '../api/index.ts';
 
 /** What a version of ingress-nginx, or its ConfigMap, lets pass. */
@@ -18,6 +18,23 @@ export function ingressRefusal(
     (settings.allowsSnippets ? undefined : findSnippet(ingress)) ??
     findDuplicateRule(ingress, served)
   );
+}
+
+/** ingress-nginx's annotations that switch on a guard or change answers, and that the lab's controller does not follow. */
+const lackingAnnotations = new Set(
+  `auth-url auth-tls-secret limit-rps limit-rpm limit-connections limit-rate enable-modsecurity enable-owasp-core-rules
+  proxy-ssl-secret proxy-ssl-verify server-alias from-to-www-redirect default-backend custom-http-errors custom-headers
+  mirror-target upstream-hash-by proxy-redirect-from proxy-cookie-domain proxy-cookie-path temporal-redirect-code`
+    .split(/\s+/)
+    .map((name) => `nginx.ingress.kubernetes.io/${name}`),
+);
+const switchedOff = /^(?:false|off|0|)$/;
+
+/** The keys of the annotations that the lab must not ignore, and can't follow. */
+export function findLackingAnnotations({ metadata }: Ingress): readonly string[] {
+  return Object.entries(metadata.annotations ?? {})
+    .filter(([key, value]) => lackingAnnotations.has(key) && !switchedOff.test(value.trim()))
+    .map(([key]) => key);
 }
 
 function findInvalidPath({ spec }: Ingress): string | undefined {

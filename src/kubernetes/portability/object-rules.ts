@@ -19,7 +19,7 @@ import {
   type StorageClass,
   volumeAnnotations,
 } from '../api/index.ts';
-import { ingressRefusal } from './ingress-webhook.ts';
+import { findLackingAnnotations, ingressRefusal } from './ingress-webhook.ts';
 import { type ClusterLookup, hasAddOn, type PortabilityRule, type PortabilityRules } from './portability-rule.ts';
 
 const controlPlaneTaint = 'node-role.kubernetes.io/control-plane';
@@ -60,11 +60,15 @@ const service: PortabilityRule<Service> = ({ metadata, spec }, cluster) => [
 
 /** The lab's own controller refuses what today's ingress-nginx refuses. An installed one has its own webhook. */
 const ingress: PortabilityRule<Ingress> = (object, cluster) => {
-  if (!hasBuiltInClass(object, cluster) || hasAddOn(handovers.ingressNginx, cluster)) return [];
+  if (!hasBuiltInClass(object, cluster)) return [];
+  const lacking = findLackingAnnotations(object).map(differences.ingressAnnotation);
+  if (hasAddOn(handovers.ingressNginx, cluster)) return lacking;
+
   const served = ([...(cluster.list('Ingress') ?? [])] as Ingress[]).filter((other) => hasBuiltInClass(other, cluster));
   const refusal = ingressRefusal(object, served, { allowsPatternsInAnyPath: false, allowsSnippets: false });
   return [
     refusal !== undefined && differences.ingressWebhook(refusal),
+    ...lacking,
     ingressClassNameOf(object) === undefined && differences.ingressWithoutClass(),
     object.metadata.annotations?.['nginx.ingress.kubernetes.io/ssl-passthrough'] === 'true' &&
       differences.sslPassthrough(),

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, objectDifferences } from '../../base/index.ts';
 import { type Encryption, noEncryption, registryPrefix } from '../../control-plane/apiserver/index.ts';
 import { prefixRangeEnd, type Store } from '../../control-plane/etcd/index.ts';
 
@@ -31,8 +31,5 @@ export async function checkEncryption(
   }
   if (encryption.isOff) return;
   const plain = items.find(({ key, value }) => encryption.needsIdentity(key, value.bytes()));
-  if (plain !== undefined)
-    log?.(
-      `warning: ${plain.key} is not encrypted yet. On a real cluster this would be unreadable: add "identity: {}" as the last provider.`,
-    );
+  if (plain !== undefined) log?.(objectDifferences.unencryptedValue(plain.key).text);
 }

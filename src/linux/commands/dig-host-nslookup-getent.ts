@@ -45,7 +45,7 @@ export const dig = defineCommand({
     serverPort: flag.text('-p PORT', "The server's port (default: 53)"),
     ipv4: flag.noEffect('-4', onlyIpv4),
     digrc: flag.noEffect('-r', 'no .digrc is ever read'),
-    lacking: flag.notSimulated('-6, -b ADDRESS, -d, -i, -m, -u'),
+    lacking: flag.notSimulated('-b ADDRESS, -d, -i, -m, -u'),
   },
   async run(process, { query, isReverse, serverPort }, operands) {
     const args = [...query.map(({ value }) => value), ...operands];
@@ -91,7 +91,7 @@ export const host = defineCommand({
     seconds: flag.text('-W SECONDS', 'How long to wait for an answer (default: 5)'),
     retries: flag.text('-R N', 'How often to ask again (default: 1)'),
     ipv4: flag.noEffect('-4', onlyIpv4),
-    lacking: flag.notSimulated('-6, -a, -A, -c CLASS, -d, -i, -N DOTS, -r, -s, -U, -v, -w'),
+    lacking: flag.notSimulated('-a, -A, -c CLASS, -d, -i, -N DOTS, -r, -s, -U, -v, -w'),
   },
   async run(process, { type, overTcp, seconds, retries }, operands) {
     const [name, server] = operands;

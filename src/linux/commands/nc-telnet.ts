@@ -40,7 +40,7 @@ export const nc = defineCommand({
     numeric: flag.noEffect('-n', 'the names of addresses are never looked up'),
     shutdown: flag.noEffect('-N', 'the end of the input always ends sending'),
     ipv4: flag.noEffect('-4', 'the network has only IPv4'),
-    lacking: flag.notSimulated('-6, -i SECONDS'),
+    lacking: flag.notSimulated('-i SECONDS'),
   },
   async run(
     process,

@@ -5,7 +5,6 @@ import { printLines, printText } from '../lib/output.ts';
 import { withOutputFile } from '../lib/output-file.ts';
 import { defineCommand, flag, unsupported, UsageError } from '../lib/command/index.ts';
 import { parseCount } from '../lib/units.ts';
-import { warnOfFlag } from '../lib/error-messages.ts';
 
 export const nl = defineCommand({
   summary: 'Number lines',
@@ -24,8 +23,7 @@ export const nl = defineCommand({
   },
   run(process, { style = 't', format = 'rn', digits, separator = '\t', start, step }, operands) {
     const [width, increment] = [parseCount(digits ?? '6', 1), parseCount(step ?? '1')];
-    if (style.startsWith('p')) warnOfFlag(process, `-b${style}`);
-    else if (!['a', 't', 'n'].includes(style)) throw unsupported(`the numbering style '${style}'`);
+    if (!['a', 't', 'n'].includes(style)) throw unsupported(`the numbering style '${style}'`);
     if (!['ln', 'rn', 'rz'].includes(format)) throw new UsageError(`invalid line numbering format: '${format}'`);
     if (width > 1000) throw unsupported('a width above 1000');
     let next = parseCount(start ?? '1');

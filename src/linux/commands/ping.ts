@@ -19,7 +19,6 @@ export const ping = defineCommand({
     isQuiet: flag.boolean('-q', 'Print no line for each answer'),
     ipv4: flag.noEffect('-4', 'the network has only IPv4'),
     numeric: flag.noEffect('-n', 'addresses are always numbers'),
-    lacking: flag.notSimulated('-6'),
   },
   async run(process, { packets, interval, timeout, deadline, size, isQuiet }, operands) {
     if (!mayPing(process))

@@ -37,7 +37,7 @@ export { Volume, type VolumePool, type VolumeWatcher } from './files/volume.ts';
 export type { MountPoint } from './files/walk-path.ts';
 export { beforeRead } from './process/before-read.ts';
 export { capabilityNames, type Privileges, type User } from './process/capabilities.ts';
-export { warnOfDifference } from './process/difference-warning.ts';
+export { noteCause, reportDifference } from './process/difference-warning.ts';
 export { NodeProcesses } from './process/node-processes.ts';
 export {
   DeviceFile,

@@ -1,6 +1,7 @@
-import { serverText } from '../../base/index.ts';
+import { serverText, programDifferences } from '../../base/index.ts';
 import type { NetworkError } from '../kernel/net/errors.ts';
 import { FileError } from '../kernel/files/inodes.ts';
+import { reportDifference } from '../kernel/process/difference-warning.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { packagesReplacing } from './applet-packages.ts';
 
@@ -44,7 +45,7 @@ export const errorText = ({ code }: NetworkError): string => networkTexts[code] 
 
 /** Says in the log that a flag of a container's main program is not applied. Refusing it would stop a pod that works. */
 export function warnOfFlag(process: Process, flag: string): void {
-  process.post(2, serverText('{0}: warning: {1} has no effect in this lab\n', programName(process), flag));
+  reportDifference(process, programDifferences.ignoredFlag(programName(process), flag));
 }
 
 /** Refuses a command line that would change kube-proxy's rules, and names what works. */

@@ -1,6 +1,7 @@
 // The steps that servers and the entrypoints of their official images take before they listen.
-import { serverText } from '../../base/index.ts';
+import { programDifferences } from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
+import { reportDifference } from '../kernel/process/difference-warning.ts';
 import type { Process } from '../kernel/process/process.ts';
 import { may, namedUser } from '../kernel/process/user.ts';
 import { giveWay } from './cpu-and-memory.ts';
@@ -100,12 +101,5 @@ export async function dropRoot(
 /** Warns if the memory limit, which does not count for this server, is below a rough minimum of the original. */
 export function warnOfMemoryLimit(process: Process, name: string, mebibytesMin: number): void {
   if ((process.system.spec.memoryLimitBytes ?? Infinity) >= mebibytesMin * 1024 ** 2) return;
-  process.post(
-    2,
-    serverText(
-      'The lab does not apply the memory limit to {0}. On a real cluster this would probably end with OOMKilled: the limit is below {1}Mi.\n',
-      name,
-      mebibytesMin,
-    ),
-  );
+  reportDifference(process, programDifferences.lowMemoryLimit(name, mebibytesMin));
 }

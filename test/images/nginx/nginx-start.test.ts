@@ -72,6 +72,12 @@ it.each<[string, Partial<ContainerConfig>, ...string[]]>([
     `open() "/usr/share/nginx/html/index.html" ${denied}`,
   ],
   ['without a root', site(''), '404', 'open() "/etc/nginx/html/" failed (2: No such file or directory)'],
+  [
+    'with a script to source',
+    after('cd /docker-entrypoint.d; touch a.envsh; chmod +x a.envsh'),
+    'exit 1',
+    "the lab's nginx can't source /docker-entrypoint.d/a.envsh. Set its variables in the container's environment.",
+  ],
   ['after a script that fails', after('cd /docker-entrypoint.d; echo "exit 7" > a.sh; chmod +x a.sh'), 'exit 7'],
   [
     'with an ignored directive',

@@ -122,6 +122,20 @@ it.each([
     'spec: {containers: [{name: a, image: nginx, restartPolicy: Never, restartPolicyRules: [{action: %, exitCodes: {operator: In, values: [1]}}]}]}',
     'RestartAllContainers',
   ],
+  [
+    ingressType,
+    'limit-rps',
+    'proxy-buffers-number',
+    ingress('a', '/', 'nginx.ingress.kubernetes.io/%: "4"'),
+    'limit-rps',
+  ],
+  [
+    ingressType,
+    'on',
+    'off',
+    ingress('a', '/', 'nginx.ingress.kubernetes.io/proxy-ssl-verify: "%"'),
+    'proxy-ssl-verify',
+  ],
   ['argoproj.io/v1alpha1 Application', '$ARGOCD_APP_NAME', 'a', application('argocd', '%'), '$ARGOCD_'],
   ['v1 ConfigMap', '# ready', 'ready', corefile('ready'), '"ready"'],
   ['v1 ConfigMap', '10.96.0.10', '192.0.2.1', corefile('/etc/resolv.conf'), 'loop'],
@@ -141,8 +155,11 @@ it('refuses the host and path of another Ingress, and lets a stored Ingress keep
     '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: nginx}, spec: {controller: a.example/b}}';
   await shell.run(`kubectl create -f - <<EOF\n${otherClass}\nEOF`);
   expect(await applyIngress(ingress('stored', '/old(.*)'))).toContain('created');
+  const limit = 'nginx.ingress.kubernetes.io/limit-rps: "1"';
+  expect(await applyIngress(ingress('limited', '/limited', limit))).toContain('created');
   await shell.run('kubectl delete ingressclass nginx');
 
+  expect(await applyIngress(ingress('limited', '/moved', limit))).toContain('configured');
   expect(await applyIngress(ingress('stored', '/old(.*)', 'team: a'))).toContain('configured');
   expect(await applyIngress(ingress('stored', '/new(.*)'))).toContain('denied the request');
   expect(await applyIngress(ingress('stored', '/taken'))).toContain('configured');

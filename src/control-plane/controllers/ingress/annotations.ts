@@ -1,5 +1,13 @@
 import type { Ingress, IngressWarning } from '../../../kubernetes/api/index.ts';
-import { closestName, encodeBase64, encodeText, literally, ownValue, serverText } from '../../../base/index.ts';
+import {
+  closestName,
+  encodeBase64,
+  encodeText,
+  literally,
+  ownValue,
+  serverText,
+  objectDifferences,
+} from '../../../base/index.ts';
 import { fileName, type References, textOf } from './references.ts';
 import { filesFolder, quoted, useCache } from './route.ts';
 
@@ -120,10 +128,9 @@ export function readAnnotations(
         : serverText('The annotation {0} has a value that the lab does not accept', key);
     const ignored =
       guards || name.endsWith('-snippet')
-        ? ''
-        : serverText('. On a real cluster this would take effect, if its name is right');
-    const why =
-      valid === undefined ? serverText('The annotation {0} has no effect in the lab', key) + ignored : refusal;
+        ? serverText('The annotation {0} has no effect in the lab', key)
+        : objectDifferences.ignoredAnnotation(key).text;
+    const why = valid === undefined ? ignored : refusal;
     const topic = valid === undefined || valid === cacheSnippet ? 'lab-limit' : 'setting';
     problems.set(`${why}.${guards ? serverText(' So nobody is let in.') : ''}`, { topic });
   }

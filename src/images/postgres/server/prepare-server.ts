@@ -10,8 +10,8 @@
 //   once.
 // - No timeout counts the wait for another client's transaction, or the time before a client's first query.
 // - COPY FROM STDIN must be a simple query of its own.
-import { decodeText, encodeText, serverText } from '../../../base/index.ts';
-import type { FileSystem, Process } from '../../../linux/kernel/index.ts';
+import { decodeText, encodeText, databaseDifferences } from '../../../base/index.ts';
+import { type FileSystem, type Process, reportDifference } from '../../../linux/kernel/index.ts';
 import {
   changeErrorText,
   dropRoot,
@@ -54,7 +54,7 @@ export async function prepareServer(process: Process): Promise<ServerPlan> {
   const { files } = process.system;
   const major = process.variable('PG_MAJOR');
   const wanted = process.path(process.variable('PGDATA') || oldData);
-  const unversioned = await openUnversionedData(process, wanted);
+  const unversioned = openUnversionedData(process, wanted);
   const data = unversioned ?? wanted;
   const refusal = standbyRefusal(process, data);
   if (refusal !== undefined) throw new StartFailure(refusal);
@@ -83,13 +83,7 @@ export async function prepareServer(process: Process): Promise<ServerPlan> {
     !mounts.has(oldData) &&
     !mounts.has(data)
   )
-    await process.print(
-      serverText(
-        'On a real cluster this would lose the data with the container: the image has a VOLUME of its own at {0}. Mount your volume there, not at {1}.\n',
-        oldData,
-        home,
-      ),
-    );
+    reportDifference(process, databaseDifferences.postgresMountAboveVolume(oldData, home));
   return { data, first, configuration };
 }
 

@@ -137,7 +137,7 @@ export const limitError = (limit: string, code: FileErrorCode = 'ENOSPC'): FileE
 
 /** The error for a use of a `special` device. Opening one could block the whole terminal. */
 export const specialFileError = (): FileError =>
-  new FileError('ENXIO', "The lab can't use a named pipe, socket or device of the computer");
+  new FileError('ENXIO', serverText("The lab can't use a named pipe, socket or device of the computer"));
 
 const noBytes = new Uint8Array(0);
 

@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { programDifferences } from '../../../base/index.ts';
 import type { System } from '../../kernel/process/system.ts';
 import { HttpProtocolError, type HttpReader } from './http-message.ts';
 
@@ -24,12 +24,7 @@ export class RequestLife {
   hold(bytes: number): void {
     const held = (heldBytes.get(this.system) ?? 0) + bytes;
     if (held > heldBytesMax) {
-      this.system.noteDifference(
-        serverText(
-          'An upload got 503: in this lab, a container holds at most {0} MiB of request bodies at a time.',
-          heldBytesMax / 2 ** 20,
-        ),
-      );
+      this.system.noteDifference(programDifferences.largeUploads(heldBytesMax / 2 ** 20).text);
       throw new HttpProtocolError(503);
     }
     heldBytes.set(this.system, held);

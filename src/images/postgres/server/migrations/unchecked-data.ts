@@ -2,8 +2,8 @@
  * Drydock 0.9 and before checked few settings, ignored pg_hba.conf, and took no address from the data folder. A server
  * on a folder of theirs must still start and admit its clients. The folder stays as it is.
  */
-import { decodeText, serverText } from '../../../../base/index.ts';
-import { type Process, unlessFileError, warnOfDifference } from '../../../../linux/kernel/index.ts';
+import { decodeText, serverText, databaseDifferences } from '../../../../base/index.ts';
+import { type Process, unlessFileError, reportDifference } from '../../../../linux/kernel/index.ts';
 import { exists, hasDatabase } from '../data-folder.ts';
 import { type HbaFile, orderFile, type Problem } from '../engine-events.ts';
 
@@ -31,10 +31,7 @@ export function formerHbaFile(process: Process, path: string): HbaFile {
   const lastRule = `host all all all ${process.variable('POSTGRES_HOST_AUTH_METHOD') === 'trust' ? 'trust' : 'md5'}`;
   const rules = lines.map((line) => line.replace(/#.*/, '').replace(/\s+/g, ' ').trim());
   if (rules.some((rule) => rule !== lastRule && !usualRule.test(rule)))
-    warnOfDifference(
-      process,
-      serverText('admit or refuse clients by pg_hba.conf, which the lab ignores for the data of an earlier release'),
-    );
+    reportDifference(process, databaseDifferences.postgresUncheckedClients());
   return { path, text: `local all all trust\nhost all all 127.0.0.0/8 trust\n${lastRule}` };
 }
 

@@ -2,12 +2,12 @@
  * Drydock 0.3 and before wrote no major version into a data folder, and checked neither its place nor its owner. The
  * folder stays as it is: today's checks would need other mounts, users and settings in the pod, which are the user's.
  */
-import { serverText } from '../../../../base/index.ts';
-import type { Process } from '../../../../linux/kernel/index.ts';
+import { databaseDifferences } from '../../../../base/index.ts';
+import { type Process, reportDifference } from '../../../../linux/kernel/index.ts';
 import { exists, hasDatabase, home, isUnusedNewLayout, majorFile, oldData } from '../data-folder.ts';
 
 /** Finds such a folder for a server that wants its data in `wanted`, and says in the log that it opens unchecked. */
-export async function openUnversionedData(process: Process, wanted: string): Promise<string | undefined> {
+export function openUnversionedData(process: Process, wanted: string): string | undefined {
   const places = isUnusedNewLayout(process, wanted) ? [oldData, home] : [wanted];
   const data = places.find((folder) => hasDatabase(process, folder) && !exists(process, `${folder}/${majorFile}`));
   if (data === undefined) return undefined;
@@ -19,12 +19,6 @@ export async function openUnversionedData(process: Process, wanted: string): Pro
       : data === home
         ? `because version ${major} keeps its data in ${wanted}`
         : `because version ${major} needs its volume at ${home}`;
-  await process.print(
-    serverText(
-      'An earlier release of Drydock wrote {0}, so every tag opens it. On a real cluster this would fail {1}.\n',
-      data,
-      when,
-    ),
-  );
+  reportDifference(process, databaseDifferences.postgresUnversionedData(data, when));
   return data;
 }
