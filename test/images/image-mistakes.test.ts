@@ -86,7 +86,7 @@ it.each([
 });
 
 it.each([
-  ['debian', 'echo a | nl -p -ha -bpa | grep 1.a', '-p has no effect'],
+  ['debian', 'echo a | nl -p -ha -ba | grep 1.a', '-p has no effect'],
   ['alpine', 'vi a b; true', 'opens only the first file, a'],
 ])('in %s, warns of %s', async (image, script, text) => {
   expect(await run(image, script)).toMatchObject({ code: 0, stderr: expect.stringContaining(text) });
