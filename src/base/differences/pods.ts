@@ -11,6 +11,13 @@ export const podDifferences = {
         profile,
       ),
     ),
+  lenient: (annotation: string) =>
+    note(
+      serverText(
+        'The annotation {0} lets this pod use commands, flags and settings that its image lacks. On a real cluster this would fail if it uses one. To find out, remove the annotation.',
+        annotation,
+      ),
+    ),
   hostPid: () =>
     note(
       serverText(

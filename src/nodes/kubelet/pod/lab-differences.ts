@@ -1,9 +1,9 @@
-import { type Difference, podDifferences } from '../../../base/index.ts';
+import { type Difference, lenientAnnotation, podDifferences } from '../../../base/index.ts';
 import type { Container, Pod } from '../../../kubernetes/api/index.ts';
 
 /** What this container may do here, but perhaps not on a real node. */
 export function labDifferences(
-  { spec }: Pod,
+  { metadata, spec }: Pod,
   container: Container,
   imageUser: string | undefined,
 ): readonly Difference[] {
@@ -14,6 +14,7 @@ export function labDifferences(
     ['AppArmor', context.appArmorProfile],
   ] as const)
     if (profile?.type === 'Localhost') found.push(podDifferences.securityProfile(kind, profile.localhostProfile));
+  if (metadata.annotations?.[lenientAnnotation] === 'true') found.push(podDifferences.lenient(lenientAnnotation));
   if (spec.hostPID) found.push(podDifferences.hostPid());
   if (spec.imagePullSecrets?.length) found.push(podDifferences.pullSecrets());
   const user = String(context.runAsUser ?? (imageUser || 'root'));

@@ -7,7 +7,7 @@ import { createSimulatedWorld } from '../../../../src/platform/simulated/index.t
 import { deployment } from '../../../add-ons/manifests.ts';
 import { startNetworkLab } from '../../../add-ons/network-lab.ts';
 
-const probe = (line) => ({ livenessProbe: { exec: { command: ['sh', '-c', line] }, periodSeconds: 1 } });
+const probe = (line: string) => ({ livenessProbe: { exec: { command: ['sh', '-c', line] }, periodSeconds: 1 } });
 const containers = {
   probe: { image: 'redis:7', ...probe('pgrep redis-server') },
   flag: { image: 'redis:7-alpine', ...probe('echo YQ== | base64 --decode') },
@@ -18,7 +18,7 @@ const containers = {
 };
 
 /** Migrates a store whose nodes have last run in this version. */
-async function update(version) {
+async function update(version: string) {
   const stored = { world: createSimulatedWorld(1), store: openMemoryStore() };
   const before = await startNetworkLab({}, stored);
   await before.run('stop-node node-1\nstop-node node-2');
@@ -52,6 +52,7 @@ it('keeps the databases of 0.9 running, also in new pods, until their annotation
   expect(await crashing()).toEqual(['proxy']);
   expect(await lab.run('kubectl rollout history deployment/flag')).not.toMatch(/^2/m);
   expect(await lab.run('kubectl rollout history statefulset/probe')).not.toMatch(/^2/m);
+  expect(await lab.run('kubectl describe pod probe-0')).toContain('remove the annotation');
 
   await lab.run('kubectl delete pods --all');
   expect(await crashing()).toEqual(['proxy']);
