@@ -160,6 +160,7 @@ const builtIns: Readonly<Record<string, (exchange: Exchange) => string | undefin
   is_args: ({ query }) => (query === '' ? '' : '?'),
   request: ({ request }) => request.head.startLine,
   request_uri: ({ request }) => request.target,
+  lab_escaped_request_uri: ({ request }) => encodeURIComponent(request.target),
   request_method: ({ method, request, isSubrequest }) => (isSubrequest ? request.method : method),
   request_body: ({ request }) => decodeText(request.body.subarray(0, valueLengthMax)),
   request_time: ({ process, startedAtMs }) => ((process.system.nowMs() - startedAtMs) / 1000).toFixed(3),

@@ -20,11 +20,13 @@ export function ingressRefusal(
   );
 }
 
-/** ingress-nginx's annotations that switch on a guard or change answers, and that the lab's controller does not follow. */
+/**
+ * ingress-nginx's annotations that switch on a guard or change answers, and that the lab's controller does not follow.
+ * Without its snippet, ModSecurity only logs.
+ */
 const lackingAnnotations = new Set(
-  `auth-url auth-tls-secret limit-rps limit-rpm limit-connections limit-rate enable-modsecurity enable-owasp-core-rules
-  proxy-ssl-secret proxy-ssl-verify server-alias from-to-www-redirect default-backend custom-http-errors custom-headers
-  mirror-target upstream-hash-by proxy-redirect-from proxy-cookie-domain proxy-cookie-path temporal-redirect-code`
+  `auth-tls-secret auth-proxy-set-headers modsecurity-snippet proxy-ssl-secret proxy-ssl-verify server-alias
+  from-to-www-redirect default-backend custom-http-errors custom-headers mirror-target`
     .split(/\s+/)
     .map((name) => `nginx.ingress.kubernetes.io/${name}`),
 );

@@ -110,7 +110,7 @@ it('goes on serving a stored Ingress that the webhook would refuse', async () =>
     ingress('i4', {}, rule('c', '/api')),
     ingress('i5', { canary: 'true' }, rule('c', '/api')),
     ingress('i6', {}, rule('e', '/*', 'ImplementationSpecific')),
-    ingress('i7', { 'server-snippet': 'x', 'limit-rps': '1', 'rewrite-target': '/$unknown$' }),
+    ingress('i7', { 'server-snippet': 'x', 'server-alias': 'x', 'rewrite-target': '/$unknown$' }),
   );
   expect(await askIngress('b/api/x\ne/x')).toMatchInlineSnapshot(`
     "b/api/x → a b/x http [] 200
@@ -119,7 +119,7 @@ it('goes on serving a stored Ingress that the webhook would refuse', async () =>
   `);
   expect((await shell.run('events NotServed')).replaceAll(/^\S+ Warning /gm, '')).toMatchInlineSnapshot(`
     "NotServed ingress/i6: The path /* is not read as a pattern. Use a plain path with pathType Prefix, or the annotation use-regex.
-    NotServed ingress/i7: The annotation nginx.ingress.kubernetes.io/limit-rps has no effect in the lab. On a real cluster this would take effect, if its name is right.
+    NotServed ingress/i7: The annotation nginx.ingress.kubernetes.io/server-alias has no effect in the lab. On a real cluster this would take effect, if its name is right.
     NotServed ingress/i7: The annotation nginx.ingress.kubernetes.io/server-snippet has no effect in the lab.
     "
   `);
@@ -290,6 +290,91 @@ it('lets the longest path of a host win, also against the pattern of another Ing
   expect(
     (await askIngress('shop.localhost/x\nshop.localhost/admin\nshop.localhost/admin/x')).match(/\d{3}$/gm),
   ).toEqual(['200', '503', '503']);
+});
+
+it('limits the requests of a client, with a burst, for each Ingress alone', async () => {
+  const once = { 'limit-rpm': '1', 'limit-burst-multiplier': '1' };
+  await apply(
+    ingress('second', { 'limit-rps': '1', 'limit-connections': '1' }),
+    ingress('minute', once),
+    ingress('exempt', { ...once, 'limit-whitelist': '10.244.0.0/16, 10.244.0.0/16, :::' }),
+    ingress('other', { ...once, 'limit-allowlist': '192.0.2.1' }),
+    ingress('zero', { 'limit-rps': '0', 'limit-connections': '0', 'limit-rate': '1', 'proxy-buffering': 'on' }),
+  );
+  const passed = async (host: string) => (await askIngress(`${host}.localhost `.repeat(8))).match(/\] 200/g)?.length;
+  const counts = [];
+  for (const host of ['second', 'second', 'minute', 'exempt', 'other', 'zero']) counts.push(await passed(host));
+  expect(counts).toEqual([6, 6, 2, 8, 2, 8]);
+  expect(await askIngress('other.localhost')).toContain('503');
+});
+
+/** Replaces the configuration of the app b. */
+async function configureB(locations: string): Promise<void> {
+  await shell.run(`sleep 10s
+kubectl exec -i deploy/b -- sh -c 'cat > /etc/nginx/conf.d/default.conf; nginx -s reload' <<'EOF'
+server { listen 80; ${locations} }
+EOF`);
+}
+
+it('asks the server of auth-url, and lets nobody in if it cannot', async () => {
+  await configureB(`location = /check {
+    if ($http_x_key = "") { return 401; }
+    if ($http_x_key != right) { return 403; }
+    add_header X-Note "$http_x_original_method $http_x_original_url";
+    return 204;
+  }`);
+  const url = 'http://b.default.svc.cluster.local/check';
+  await apply(
+    ingress('plain', { 'auth-url': url, 'auth-response-headers': 'X-User, X-Note', 'enable-cors': 'true' }),
+    ingress('login', { 'auth-url': url, 'auth-signin': 'https://$host/start' }),
+    ingress('own', { 'auth-url': url, 'auth-signin': 'https://id.example/?rd=$escaped_request_uri' }),
+    ingress('short', { 'auth-url': 'http://b/check' }),
+    ingress('unknown', { 'auth-url': `${url}?$nothing` }),
+    ingress('unread', { 'auth-url': url, 'auth-response-headers': 'X-Note;' }),
+  );
+  expect(
+    await askIngress(`
+      plain.localhost
+      -H x-key:wrong plain.localhost
+      -H x-key:right -H x-note:mine -d text plain.localhost/x
+      login.localhost/x?y=1
+      -H x-key:right login.localhost
+      own.localhost/x
+      -H x-key:right short.localhost
+      -H x-key:right unknown.localhost
+      -H x-key:right unread.localhost`),
+  ).toMatchInlineSnapshot(`
+    "plain.localhost → 401
+    -H x-key:wrong plain.localhost → 403
+    -H x-key:right -H x-note:mine -d text plain.localhost/x → a plain.localhost/x http [POST http://plain.localhost/x] 200
+    login.localhost/x?y=1 → 302 https://login.localhost/start?rd=http://login.localhost%2Fx%3Fy%3D1
+    -H x-key:right login.localhost → a login.localhost/ http [] 200
+    own.localhost/x → 302 https://id.example/?rd=%2Fx
+    -H x-key:right short.localhost → 500
+    -H x-key:right unknown.localhost → 503
+    -H x-key:right unread.localhost → 503
+    "
+  `);
+});
+
+it('replaces parts of cookies and redirects, and chooses a pod by a hash', async () => {
+  await configureB('add_header Set-Cookie "id=1; Domain=inside; Path=/"; return 302 http://inside/next;');
+  const replacing = {
+    'proxy-cookie-domain': 'inside $host',
+    'proxy-cookie-path': '/ /shop',
+    'proxy-redirect-from': 'http://inside/',
+    'proxy-redirect-to': 'https://$host/shop/',
+  };
+  await apply(
+    ingress('shop', replacing, { service: 'b' }),
+    ingress('moved', { 'temporal-redirect': 'https://example.com/', 'temporal-redirect-code': '307' }),
+    ingress('hashed', { 'upstream-hash-by': '$remote_addr' }),
+  );
+  const answers = await askIngress(`-i shop.localhost\nmoved.localhost\n-i ${'hashed.localhost '.repeat(8)}`);
+  expect(answers).toContain('id=1; Domain=shop.localhost; Path=/shop');
+  expect(answers).toContain('302 https://shop.localhost/shop/next');
+  expect(answers).toContain('307 https://example.com/');
+  expect(new Set(answers.match(/(?<=X-Pod: )\S+/g)).size).toBe(1);
 });
 
 it('keeps a client with one pod by a cookie, for as long as the pod is there', async () => {

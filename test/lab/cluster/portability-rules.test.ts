@@ -124,10 +124,10 @@ it.each([
   ],
   [
     ingressType,
+    'custom-http-errors',
     'limit-rps',
-    'proxy-buffers-number',
-    ingress('a', '/', 'nginx.ingress.kubernetes.io/%: "4"'),
-    'limit-rps',
+    ingress('a', '/', 'nginx.ingress.kubernetes.io/%: "404"'),
+    'custom-http-errors',
   ],
   [
     ingressType,
@@ -155,11 +155,11 @@ it('refuses the host and path of another Ingress, and lets a stored Ingress keep
     '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: nginx}, spec: {controller: a.example/b}}';
   await shell.run(`kubectl create -f - <<EOF\n${otherClass}\nEOF`);
   expect(await applyIngress(ingress('stored', '/old(.*)'))).toContain('created');
-  const limit = 'nginx.ingress.kubernetes.io/limit-rps: "1"';
-  expect(await applyIngress(ingress('limited', '/limited', limit))).toContain('created');
+  const alias = 'nginx.ingress.kubernetes.io/server-alias: b.example';
+  expect(await applyIngress(ingress('aliased', '/aliased', alias))).toContain('created');
   await shell.run('kubectl delete ingressclass nginx');
 
-  expect(await applyIngress(ingress('limited', '/moved', limit))).toContain('configured');
+  expect(await applyIngress(ingress('aliased', '/moved', alias))).toContain('configured');
   expect(await applyIngress(ingress('stored', '/old(.*)', 'team: a'))).toContain('configured');
   expect(await applyIngress(ingress('stored', '/new(.*)'))).toContain('denied the request');
   expect(await applyIngress(ingress('stored', '/taken'))).toContain('configured');

@@ -28,6 +28,13 @@ const url = /^https?:\/\/[!-~]{1,1024}$/;
 const byte = '(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const range = `(?:(?:${byte}\\.){3}${byte}(?:/(?:3[0-2]|[12]?\\d))?|[0-9a-f]*:[0-9a-f:]*(?:/\\d+)?)`;
 const ranges = new RegExp(`^${range}(?: ?, ?${range}){0,99}$`);
+/** Only variables that the lab's nginx can fill. */
+const variable = String.raw`\$(?:host|scheme|uri|(?:escaped_)?request_uri|request_method|server_port|(?:binary_)?remote_addr|(?:http|cookie|arg)_\w{1,64})\b`;
+const template = `(?:[!#%-~]|${variable}){1,512}`;
+const withVariables = new RegExp(`^${template}$`);
+const urlWithVariables = new RegExp(`^(?:https?|\\$scheme)://${template}$`);
+/** nginx reads a text that begins with `~` as a pattern. */
+const replacement = new RegExp(`^(?:off|(?!~)${template} ${template})$`);
 /** A snippet could take over the nginx of all Ingresses. So it may have only these directives, which are for a cache. */
 const cacheDirectives = [
   'proxy_cache +[\\w-]{1,64}',
@@ -49,6 +56,22 @@ const known = {
   'permanent-redirect': url,
   'permanent-redirect-code': /^30[12378]$/,
   'temporal-redirect': url,
+  'temporal-redirect-code': /^30[12378]$/,
+  'limit-rps': number,
+  'limit-rpm': number,
+  'limit-connections': number,
+  'limit-burst-multiplier': /^[1-9]\d{0,2}$/,
+  'limit-allowlist': ranges,
+  'limit-whitelist': ranges,
+  'limit-rate': number,
+  'limit-rate-after': number,
+  'auth-url': urlWithVariables,
+  'auth-method': /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)$/,
+  'auth-signin': withVariables,
+  'auth-signin-redirect-param': word,
+  'auth-request-redirect': withVariables,
+  'auth-response-headers': /^(?:[\w-]{1,64}(?:[\s,]{1,16}|$)){0,32}$/,
+  'auth-always-set-cookie': yesOrNo,
   'auth-type': /^basic$/,
   'auth-secret': /^[a-z0-9.-]{1,253}$/,
   'auth-secret-type': /^auth-(?:file|map)$/,
@@ -62,6 +85,7 @@ const known = {
   'session-cookie-path': /^\/[\w/.-]{0,256}$/,
   'session-cookie-max-age': /^\d{1,9}$/,
   'session-cookie-expires': /^\d{1,9}$/,
+  'upstream-hash-by': withVariables,
   canary: yesOrNo,
   'canary-weight': number,
   'canary-weight-total': /^[1-9]\d{0,5}$/,
@@ -82,6 +106,10 @@ const known = {
   'backend-protocol': /^HTTPS?$/i,
   'ssl-passthrough': yesOrNo,
   'proxy-buffering': /^(?:on|off)$/,
+  'proxy-cookie-domain': replacement,
+  'proxy-cookie-path': replacement,
+  'proxy-redirect-from': new RegExp(`^(?!~)${template}$`),
+  'proxy-redirect-to': withVariables,
   'configuration-snippet': cacheSnippet,
   'upstream-vhost': /^[\w.:$-]{1,260}$/,
   'x-forwarded-prefix': /^[!-~]{1,1024}$/,
@@ -103,6 +131,7 @@ export function readAnnotations(
   { problems }: Needs,
 ): Annotations & { readonly isLocked: boolean } {
   const values: Record<string, string> = {};
+  const hasAuthUrl = metadata.annotations?.[`${annotationPrefix}auth-url`] !== undefined;
   let isLocked = false;
   for (const [key, value] of Object.entries(metadata.annotations ?? {})) {
     if (otherPrefixes.test(key))
@@ -120,7 +149,9 @@ export function readAnnotations(
       values[name] = value.trim();
       continue;
     }
-    const guards = guarding.test(name);
+    // Without this list, a client could send the headers that the app takes for the auth server's.
+    const namesTrustedHeaders = name === 'auth-response-headers' && hasAuthUrl;
+    const guards = guarding.test(name) || namesTrustedHeaders;
     isLocked ||= guards;
     const refusal =
       valid === cacheSnippet
@@ -159,7 +190,7 @@ export function commonLines(
     value === undefined ? [] : [line(value)];
   const allowed = (given['allowlist-source-range'] ?? given['whitelist-source-range'])?.split(/ ?, ?/);
   const redirect =
-    each(given['temporal-redirect'], (to) => `return 302 ${quoted(to)};`)[0] ??
+    each(given['temporal-redirect'], (to) => `return ${given['temporal-redirect-code'] ?? 302} ${quoted(to)};`)[0] ??
     each(given['permanent-redirect'], (to) => `return ${given['permanent-redirect-code'] ?? 301} ${quoted(to)};`)[0];
   return [
     ...(given['denylist-source-range']?.split(/ ?, ?/) ?? []).map((one) => `deny ${one};`),
@@ -167,6 +198,7 @@ export function commonLines(
     ...each(given['proxy-body-size'], (size) => `client_max_body_size ${size};`),
     ...each(given['proxy-connect-timeout'], (seconds) => `proxy_connect_timeout ${seconds}s;`),
     ...each(given['proxy-read-timeout'], (seconds) => `proxy_read_timeout ${seconds}s;`),
+    ...replacementLines(given),
     ...cacheLines(given, needs),
     ...(given['enable-cors'] === 'true' ? corsLines(given) : []),
     ...(given['auth-type'] === undefined ? [] : passwordLines(ingress, given, references, needs)),
@@ -174,9 +206,10 @@ export function commonLines(
   ];
 }
 
-/** The directive `sticky`, if the Ingress asks for it. */
+/** The directive that keeps a client with one pod, if the Ingress asks for it. A cookie wins over a hash. */
 export function stickyLine(given: Annotations): string | undefined {
-  if (given.affinity === undefined) return undefined;
+  const key = given['upstream-hash-by'];
+  if (given.affinity === undefined) return key && `hash ${quoted(key)};`;
   const { 'session-cookie-name': name = 'INGRESSCOOKIE', 'session-cookie-path': path = '/' } = given;
   const seconds = given['session-cookie-max-age'] ?? given['session-cookie-expires'];
   return `sticky cookie ${name} path=${path}${seconds === undefined ? '' : ` expires=${seconds}s`};`;
@@ -192,6 +225,19 @@ export function passesTls(given: Annotations & { readonly isLocked: boolean }, {
       { topic: 'setting' },
     );
   return !guards;
+}
+
+/** What nginx replaces in the cookies and redirects of a backend. */
+function replacementLines(given: Annotations): readonly string[] {
+  const { 'proxy-redirect-from': from = 'off', 'proxy-redirect-to': to = 'off' } = given;
+  const keepsRedirects = from === 'off' || from === 'default' || to === 'off';
+  return Object.entries({
+    proxy_cookie_domain: given['proxy-cookie-domain'] ?? 'off',
+    proxy_cookie_path: given['proxy-cookie-path'] ?? 'off',
+    proxy_redirect: keepsRedirects ? 'off' : `${from} ${to}`,
+  })
+    .filter(([, value]) => value !== 'off')
+    .map(([name, value]) => `${name} ${value.split(' ').map(quoted).join(' ')};`);
 }
 
 /** In ingress-nginx, an administrator makes the zones. In the lab, each name stands for its one zone. */

@@ -1,6 +1,8 @@
 import { serverText } from '../../../base/index.ts';
 import type { Ingress, IngressBackend } from '../../../kubernetes/api/index.ts';
 import { type Annotations, commonLines, type Needs, passesTls, readAnnotations, stickyLine } from './annotations.ts';
+import { externalAuth } from './external-auth.ts';
+import { rateLimits } from './rate-limits.ts';
 import type { References } from './references.ts';
 import { type Backend, covers, isPattern, pathsMax, quoted, type Route } from './route.ts';
 
@@ -36,19 +38,9 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
     );
   const needs: Needs = { problems: new Map(), files: new Map() };
   const annotations = readAnnotations(ingress, needs);
-  const {
-    'rewrite-target': rewrite,
-    'app-root': root,
-    'upstream-vhost': vhost,
-    'x-forwarded-prefix': cut,
-  } = annotations;
-  const lines = annotations.isLocked ? ['return 503;'] : commonLines(ingress, annotations, references, needs);
-  const common = {
-    lines,
-    sticky: stickyLine(annotations),
-    usesTls: annotations['backend-protocol']?.toUpperCase() === 'HTTPS',
-    headers: [...(vhost ? [['Host', vhost] as const] : []), ...(cut ? [['X-Forwarded-Prefix', cut] as const] : [])],
-  };
+  const { 'rewrite-target': rewrite, 'app-root': root } = annotations;
+  const common = sharedByRoutes(ingress, annotations, references, needs);
+  const { lines } = common;
   const backendsOf = ({ service, resource }: IngressBackend): readonly Backend[] => {
     if (resource !== undefined) {
       needs.problems.set(
@@ -65,7 +57,10 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
     const found = references.backend(ingress.metadata.namespace ?? '', service?.name ?? '', port);
     if ('problem' in found) needs.problems.set(found.problem, { topic: 'backend' });
     if ('problem' in found || lines.some((line) => line.startsWith('return '))) return [];
-    return (common.sticky === undefined ? [found.address] : found.pods()).map((address) => ({ address, weight: 1 }));
+    const pods = common.sticky === undefined ? [] : found.pods();
+    // A hash has nothing to choose for a Service without pods, such as an ExternalName.
+    const asksService = pods.length === 0 && annotations.affinity === undefined;
+    return (asksService ? [found.address] : pods).map((address) => ({ address, weight: 1 }));
   };
   const hasPatterns = rewrite !== undefined || annotations['use-regex'] === 'true';
   const passes = passesTls(annotations, needs);
@@ -109,6 +104,33 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
   const tlsHosts = readTls(ingress, hosts, references, needs);
   const bareHosts = rules.flatMap(({ host, http }) => (host && http === undefined ? host : []));
   return { ...needs, ingress, annotations, routes: [...roots, ...routes], fallbacks, bareHosts, tlsHosts };
+}
+
+/** What the annotations give to each route of an Ingress. */
+function sharedByRoutes(
+  ingress: Ingress,
+  annotations: Annotations & { readonly isLocked: boolean },
+  references: References,
+  needs: Needs,
+) {
+  const { 'upstream-vhost': vhost, 'x-forwarded-prefix': cut } = annotations;
+  const id = ingress.metadata.uid.replaceAll(/\W/g, '');
+  const limits = rateLimits(id, annotations);
+  const auth = externalAuth(id, annotations);
+  return {
+    lines: annotations.isLocked
+      ? ['return 503;']
+      : [...limits.lines, ...auth.lines, ...commonLines(ingress, annotations, references, needs)],
+    httpLines: limits.httpLines,
+    innerLocations: auth.innerLocations,
+    sticky: stickyLine(annotations),
+    usesTls: annotations['backend-protocol']?.toUpperCase() === 'HTTPS',
+    headers: [
+      ...(vhost ? [['Host', vhost] as const] : []),
+      ...(cut ? [['X-Forwarded-Prefix', cut] as const] : []),
+      ...auth.headers,
+    ],
+  };
 }
 
 /** A host whose Secret is missing, broken or for another name gets the default certificate. */

@@ -76,6 +76,7 @@ export function nginxConfig(listeners: readonly Listener[], outside: readonly Ou
     ...settings,
     ...(servers.some((line) => line.endsWith(useCache)) ? cacheSettings : []),
     ...redirectedTo.flatMap((port) => portMap(port, outside)),
+    ...new Set(routes.flatMap(({ httpLines = [] }) => httpLines)),
     ...shared.maps,
     ...[...shared.upstreams].flatMap(([lines, name]) => block(`upstream ${name}`, lines.split('\n'))),
     ...servers,
@@ -130,7 +131,7 @@ function passthrough(routes: readonly Route[]): readonly string[] {
 function locations(routes: readonly Route[], shared: Shared): readonly string[] {
   const rank = ({ match, path }: Route) => (match === 'exact' ? Number.MAX_SAFE_INTEGER : path.length);
   const sorted = routes.toSorted((a, b) => rank(b) - rank(a) || (b.tests?.length ?? 0) - (a.tests?.length ?? 0));
-  const blocks = new Map<string, readonly string[]>();
+  const blocks = new Map(routes.flatMap(({ innerLocations = [] }) => innerLocations));
   const named = (route: Route | undefined): string => {
     const name = route === undefined ? '@none' : `@route-${sorted.indexOf(route) + 1}`;
     if (!blocks.has(name)) blocks.set(name, route === undefined ? ['return 404;'] : handling(route, shared));

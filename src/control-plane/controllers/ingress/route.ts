@@ -34,7 +34,11 @@ export interface Route {
   readonly backends: readonly Backend[];
   /** More directives of the location. */
   readonly lines?: readonly string[];
-  /** The directive `sticky` of the upstream. */
+  /** Directives that `lines` need in the block `http`. Routes may share them. */
+  readonly httpLines?: readonly string[];
+  /** Locations that `lines` lead to, each with its head. Routes may share them. */
+  readonly innerLocations?: readonly (readonly [head: string, lines: readonly string[]])[];
+  /** The directive `sticky` or `hash` of the upstream. */
   readonly sticky?: string | undefined;
   /** They replace the usual headers of a request. An empty value removes a header. */
   readonly headers?: readonly (readonly [string, string])[];
@@ -74,8 +78,18 @@ export function passthroughAddress(routes: readonly Route[]): string | undefined
 
 /** About how many bytes a configuration needs for the routes, at most. */
 export function bytesOfRoutes(routes: readonly Route[]): number {
-  const bytesOf = ({ host, path, backends, tests = [], lines = [], headers = [] }: Route) =>
+  const bytesOf = ({
+    host,
+    path,
+    backends,
+    tests = [],
+    lines = [],
+    headers = [],
+    httpLines = [],
+    innerLocations = [],
+  }: Route) =>
     200 +
+    2 * [...httpLines, ...innerLocations].join().length +
     8 * (host.length + path.length + [...tests, ...headers].join().length) +
     3 * lines.join('       ').length +
     350 * (backends.length + 2 * tests.length + (headers.length > 0 ? 4 : 0));
