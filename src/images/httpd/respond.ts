@@ -4,6 +4,7 @@ import { notModified, selectRanges, statusByConditions } from '../conditional-re
 import { headerOf, withHeaders } from '../response-headers.ts';
 import { checkAccess } from './access.ts';
 import { editHeaders } from './edit-headers.ts';
+import { withExpiry } from './expires.ts';
 import { isOn, named, setting } from './parse.ts';
 import { findProxyUrl, proxy } from './proxy.ts';
 import { applyRules, findRedirect } from './rewrite.ts';
@@ -43,7 +44,9 @@ const explanations: Readonly<Record<string, string>> = {
 /** Takes a request through Apache's phases: translation, sections, access, rewrites, content, error page, headers. */
 export async function respond(visit: Visit): Promise<HttpResponse> {
   const answer = refusal(visit) ?? (await follow(visit));
-  const selected = 'response' in answer ? selectPart(visit, answer.response) : answer;
+  const nowMs = visit.process.system.nowMs();
+  const selected =
+    'response' in answer ? selectPart(visit, withExpiry(answer.response, applying(visit), nowMs)) : answer;
   const page = 'response' in selected ? selected : await errorDocument(visit, selected);
   const response = 'response' in page ? page.response : ownPage(page);
   // Apache keeps the headers of `always` in a table of their own, and sends only that table with its own pages.

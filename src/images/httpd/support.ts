@@ -1,5 +1,6 @@
 // Which of Apache's directives the lab follows, and which it may ignore. It refuses all others.
 import { words } from '../../linux/lib/index.ts';
+import { readLifetime } from './expires.ts';
 
 /** How a directive that works is written. */
 export interface Form {
@@ -31,7 +32,7 @@ const working: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     2: `rewritecond rewriterule redirect redirectmatch redirectpermanent redirecttemp errordocument header requestheader
       addtype`,
   },
-  indexes: { 1: 'directoryindex fallbackresource' },
+  indexes: { 1: 'directoryindex directoryslash fallbackresource expiresactive expiresdefault', 2: 'expiresbytype' },
   limit: { 1: 'order', 2: 'allow deny' },
   options: { 1: 'options' },
 };
@@ -81,6 +82,7 @@ const workingArguments = new Map([
   ['authbasicprovider', /^file$/],
   ['authtype', /^(?:basic|none)$/i],
   ['deny', fromAddresses],
+  ['directoryslash', /^on$/i],
   ['fileetag', /^(?:none|mtime size)$/i],
   ['header', header],
   ['proxypass', /^(?:\/\S* )?(?:!$|(?:http|ws):\/\/)/i],
@@ -98,6 +100,7 @@ const workingArguments = new Map([
 
 /** False if a directive that works has arguments that the lab can't follow. */
 export function worksWith(name: string, args: readonly string[]): boolean {
+  if (name === 'expiresbytype' || name === 'expiresdefault') return readLifetime(args.at(-1) ?? '') !== undefined;
   const hasCondition = name.endsWith('header') && args.some((arg) => /^(?:env|expr)=/i.test(arg));
   return !hasCondition && workingArguments.get(name)?.test(args.join(' ')) !== false;
 }

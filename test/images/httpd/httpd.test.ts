@@ -55,6 +55,20 @@ it('follows the lines that Dockerfiles switch on with sed', async () => {
   expect(await run(script)).toBe('<html><body><h1>It works!</h1></body></html>\n403');
 });
 
+it('says how long a client may keep a file, by its type', async () => {
+  const more = `${loadLines('modules', ['expires'])}DirectorySlash On
+    ExpiresActive On
+    ExpiresDefault A5
+    ExpiresByType image/* "access plus 1 month 2 minutes"
+    ExpiresByType image/gif "modification plus 1 hour"`;
+  const script = `${withCurl}; cat /given/more >> conf/httpd.conf; touch htdocs/a.png; touch -d 2001-01-01 htdocs/a.gif
+    httpd-foreground > /dev/null 2>&1 & sleep 1
+    for name in index.html a.png a.gif none.png; do curl -sI localhost/$name; done; kill $!`;
+  const output = await run(script, { more });
+  expect(output.match(/(?<=^Cache-Control: )\S+/gm)).toEqual(['max-age=5', 'max-age=2592120', 'max-age=0']);
+  expect(output.match(/^Expires: .* GMT/gm)).toHaveLength(3);
+});
+
 const invalid = (name: string) =>
   `Invalid command '${name}', perhaps misspelled or defined by a module not included in the server configuration`;
 
@@ -67,6 +81,7 @@ it.each([
   ['LoadModule php_module modules/libphp.so', 'Cannot load modules/libphp.so into server'],
   ['<If "true">\n</If>', 'does not support "<If>"'],
   ['AddHandler cgi-script .cgi', 'does not support "AddHandler"'],
+  ['DirectorySlash Off', 'does not support "DirectorySlash Off"'],
   ['Header set A b env=c', 'does not support "Header set A b env=c"'],
   ['<Location />\nRequire host a\n</Location>', 'does not support "Require host a"'],
   ['LoadModule rewrite_module modules/mod_rewrite.so\nRewriteRule a b [C]', 'does not support "RewriteRule [C]"'],
