@@ -61,7 +61,11 @@ function availabilityInDebian(name: string, releases: readonly number[]): Availa
   const group = debianGroups.find(({ names }) => names.includes(` ${name} `));
   const isIn = (known: readonly number[] = []) => releases.some((release) => known.includes(release));
   if (isIn(group?.available)) return 'available';
-  return isIn(group?.mentioned) ? 'no candidate' : 'unknown';
+  if (isIn(group?.mentioned)) return 'no candidate';
+  // apt-get reads an unknown name with a dot as a pattern, so `libglib2.0` installs `libglib2.0-0` and its kin.
+  const matchesOthers =
+    name.includes('.') && debianGroups.some(({ names, available }) => isIn(available) && names.includes(` ${name}-`));
+  return matchesOthers ? 'available' : 'unknown';
 }
 
 /** An image whose tag names no release claims the newest one, although its original may be older. */
