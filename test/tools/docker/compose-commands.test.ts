@@ -36,6 +36,20 @@ it('Compose refuses a key that it lacks, unless that only tunes', { ...needsGnuT
   ]);
 });
 
+it('Compose builds an inline Dockerfile, and not the one of the folder', {
+  ...needsGnuTools,
+  timeout: 120_000,
+}, async () => {
+  const file = '{services: {app: {build: {context: ., dockerfile_inline: "FROM alpine\\nCOPY note /"}}}}';
+  await expectOutputs([
+    [
+      `printf %s '${file}' > compose.yaml; echo FROM none > Dockerfile; echo copied > note
+      docker compose run --rm -T app cat /note; echo "[$?]"`,
+      /copied\s+\[0\]/,
+    ],
+  ]);
+});
+
 it('a public registry takes a push only after a login', { ...needsGnuTools, timeout: 120_000 }, async () => {
   const push = (host: string): string => `docker tag alpine ${host}/me/app; docker push ${host}/me/app; echo "[$?]"`;
   await expectOutputs([

@@ -33,7 +33,7 @@ const usedKeys = `build cap_add cap_drop command configs container_name cpus dep
   environment expose extra_hosts healthcheck hostname image init labels links mem_limit network_mode networks platform
   ports privileged profiles pull_policy read_only restart scale secrets security_opt stdin_open stop_grace_period
   label_file stop_signal tmpfs tty user volumes working_dir`.split(/\s+/);
-const usedBuildKeys = ['args', 'context', 'dockerfile', 'labels', 'tags', 'target'];
+const usedBuildKeys = ['args', 'context', 'dockerfile', 'dockerfile_inline', 'labels', 'tags', 'target'];
 
 /** Reads one service of a model. `config` and `hostConfig` are parts of POST /containers/create. */
 export function readService(name: string, service: ComposeValue, project: ServiceSurroundings) {
@@ -163,6 +163,7 @@ function buildOf(build: ComposeValue) {
     context: build.at('context').text() ?? '',
     /** Relative to the context. */
     dockerfile: build.at('dockerfile').text() || 'Dockerfile',
+    inlineDockerfile: build.at('dockerfile_inline').text(),
     args: build.at('args').pairs(),
     labels: build.at('labels').pairs(),
     tags: build.at('tags').texts(),

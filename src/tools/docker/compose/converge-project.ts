@@ -48,12 +48,20 @@ export async function buildService(
     pull,
   };
   const output = quiet ? noProgress : docker.machine.output;
-  // Without a name, packContext also finds `dockerfile` in lower case.
-  const dockerfile =
-    build.dockerfile === 'Dockerfile' ? '' : docker.machine.files.resolve(build.context, build.dockerfile);
-  const send = async () => sendBuild(docker, await packContext(docker, build.context, dockerfile), query, output);
+  const send = async () => sendBuild(docker, await packBuild(docker, build), query, output);
   await (quiet ? send() : reportStep(docker, `Service ${name}`, ['Building', 'Built'], send));
   if (!quiet) await reportState(docker, name, 'Built');
+}
+
+/** An inline Dockerfile takes the way of `docker build -f -`. */
+function packBuild(docker: Docker, { context, dockerfile, inlineDockerfile }: NonNullable<ComposeService['build']>) {
+  const { machine } = docker;
+  if (inlineDockerfile) {
+    const input = { ...machine.input, readAll: async () => encodeText(inlineDockerfile) };
+    return packContext({ ...docker, machine: { ...machine, input } }, context, '-');
+  }
+  // Without a name, packContext also finds `dockerfile` in lower case.
+  return packContext(docker, context, dockerfile === 'Dockerfile' ? '' : machine.files.resolve(context, dockerfile));
 }
 
 /** Pulls the image of a service, unless the service builds it. */
