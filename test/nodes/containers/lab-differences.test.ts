@@ -47,11 +47,11 @@ it('says when Node.js stays above its CPU limit, but not for a short peak', asyn
 
 it.each([
   ['0', true],
-  ['5000', false],
+  ['2mb', false],
 ])('with maxmemory %s, Redis is killed at its memory limit: %s', async (maxmemory, isKilled) => {
-  const { lab, id } = await start('redis', { args: ['--maxmemory', maxmemory], memoryLimitBytes: 10_000 });
+  const { lab, id } = await start('redis', { args: ['--maxmemory', maxmemory], memoryLimitBytes: 4 * 1024 ** 2 });
   await logHas(lab, id, 'Ready to accept');
   const { system } = lab.containerOf(id);
-  await lab.exec(id, ['sh', '-c', 'for key in a b c d e; do redis-cli set $key "$(seq 1000)"; done']);
+  await lab.exec(id, ['sh', '-c', 'value=$(seq 20000); for key in $(seq 50); do redis-cli set $key "$value"; done']);
   expect(system.ranOutOfMemory).toBe(isKilled);
 });
