@@ -88,6 +88,9 @@ export function spellingsOf(name: string): readonly string[] {
 /** True if the registry of this name is localhost or 127.0.0.1. */
 export const isInLocalRegistry = (name: string): boolean => spellingsOf(name).length > 1;
 
+/** True for a registry that somebody runs for themselves, such as `localhost`, `10.0.0.5` or `registry.local:5000`. */
+export const isInOwnRegistry = (name: string): boolean => /^(?:localhost|[\d.]+|[^/]*:\d+)\//.test(name);
+
 function withDomain(name: string): string {
   const slash = name.indexOf('/');
   const first = slash < 0 ? '' : name.slice(0, slash);

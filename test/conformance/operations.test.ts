@@ -192,6 +192,7 @@ it('[sig-network] Ingress API should support creating Ingress API operations [Co
     kind: 'Ingress',
     body: {
       spec: {
+        ingressClassName: 'other', // upstream's three Ingresses have a host each, so no controller refuses one
         rules: [
           {
             host: 'foo.bar.com',

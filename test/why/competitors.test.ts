@@ -81,8 +81,10 @@ beforeAll(async () => {
     ),
     pod('holder', onHostPort),
     pod('waiter', onHostPort),
-    ingress('one', 'two.localhost', 'ports'),
-    ingress('two', 'two.localhost', 'first'),
+    // The second would be refused if their class had a controller already.
+    ingress('one', 'two.localhost', 'ports').replace('spec: {', 'spec: {ingressClassName: late, '),
+    ingress('two', 'two.localhost', 'first').replace('spec: {', 'spec: {ingressClassName: late, '),
+    '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: late}, spec: {controller: lab.drydock.dev/ingress}}',
     ingress('twice', 'twice.localhost', 'ports', 'first'),
   ];
   await clinic.apply(manifests.join('\n---\n'));

@@ -436,7 +436,7 @@ ENV PATH=/app/node_modules/.bin:$PATH`;
   writeFileSync(path.join(folder, 'main.js'), 'require("tool")');
   writeFileSync(path.join(folder, 'main.mjs'), 'import "tool"');
   const image = 'example.com/packages';
-  await run(`docker build -t ${image} packages`, `docker push ${image}`);
+  await run('docker login -u me -p any example.com', `docker build -t ${image} packages`, `docker push ${image}`);
   const start = (rest: string): Promise<string> => run(`docker run -v '${folder}:/app' ${rest}`);
   const hides = 'The mount at /app hides the packages that the image has in /app/node_modules.';
   for (const [name, command] of Object.entries({ bin: 'npm start', cjs: 'node main.js', esm: 'node main.mjs' })) {
@@ -560,7 +560,12 @@ it('finds the same mistakes of files and variables in a pod and in Docker', asyn
   const items: object[] = [];
   for (const [name, twin] of Object.entries(twins)) {
     const { build, image = build ? `example.com/${name}` : 'busybox', script, env = {}, mount } = twin;
-    if (build) await run(`docker build -t ${image} '${writeFolder(`twins/${name}`, build)}'`, `docker push ${image}`);
+    if (build)
+      await run(
+        'docker login -u me -p any example.com',
+        `docker build -t ${image} '${writeFolder(`twins/${name}`, build)}'`,
+        `docker push ${image}`,
+      );
     const options = Object.entries(env).map((pair) => `-e ${pair.join('=')}`);
     if (mount) options.push(`-v '${writeFolder(`twins/${name}`, mount[1])}:${mount[0]}'`);
     await run(`docker run -d --name ${name} ${options.join(' ')} ${image} ${script ? `sh -c '${script}'` : ''}`);

@@ -1,4 +1,5 @@
 import { type Message, message } from '../../base/index.ts';
+import { isInOwnRegistry } from '../../formats/index.ts';
 import { policyField } from './own-image.ts';
 
 /** How to build an image that may be the user's. `where` follows the tag in `docker build`. */
@@ -25,9 +26,10 @@ export function buildCommands(
   // Nobody may push to a name without an owner.
   const hasOwner = /^(?!(?:docker\.io\/)?library\/|docker\.io\/[^/]+$).+\//.test(image);
   const isPushed = hasOwner && pullPolicy !== 'Never';
-  // Docker Hub takes a push only from the owner. A first part with a dot or a port is another registry.
+  // Docker Hub takes a push only from the owner. A first part with a dot is another registry.
   const [owner = ''] = image.replace(/^docker\.io\//, '').split('/');
-  const login = /[.:]|^localhost$/.test(owner) ? [] : [`docker login -u ${owner}`];
+  const account = owner.includes('.') ? `NAME ${owner}` : owner;
+  const login = isInOwnRegistry(image) ? [] : [`docker login -u ${account}`];
   const delivery = isPushed ? [...login, `docker push ${image}`] : [`minikube image load ${image}`];
   const commands = [`docker build -t ${image} ${where}`, ...delivery].map((line) => `“${line}”`).join(', ');
   return { commands, needsPolicy: !isPushed && pullPolicy === 'Always' };

@@ -1,6 +1,6 @@
 /** Pulls and pushes, with the lines that Docker prints for them. */
 import { dockerDifferences, serverText } from '../../../base/index.ts';
-import { familiarName, type ImageReference, shortId } from '../../../formats/index.ts';
+import { familiarName, type ImageReference, isInOwnRegistry, shortId } from '../../../formats/index.ts';
 import { fetchNodeVersion } from '../../../images/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -64,8 +64,6 @@ async function pullNode({ runtime }: Engine['around'], reference: ImageReference
   if (note !== undefined) await progress({ status: `drydock: ${note}` });
 }
 
-/** A registry that somebody runs for themselves, such as `localhost`, `10.0.0.5` or `registry.local:5000`. */
-const ownRegistry = /^(?:localhost|[\d.]+|[^/]*:\d+)\//;
 const amazonRegistry = /^[^/]*\.(?:amazonaws\.com|ecr\.aws)\//;
 
 /** Puts an image into the registry. A public one needs a login, and Docker Hub that of the user whose name it has. */
@@ -83,7 +81,7 @@ export async function pushImage(
   for (const layer of layers) await progress(layerLine(layer, 'Preparing'));
   if (repository.startsWith('docker.io/') && !pathOf(reference).startsWith(`${user.toLowerCase()}/`))
     refuse(403, dockerDifferences.pushToOthersName().text);
-  if (user === '' && !ownRegistry.test(repository))
+  if (user === '' && !isInOwnRegistry(repository))
     refuse(401, dockerDifferences.anonymousPush(amazonRegistry.test(repository)).text);
   hub.checkPush(reference);
   const present = new Set([...hub.pushed.values()].flatMap(blobsOf));

@@ -7,7 +7,8 @@ import { entryAt, fail, isOpen, openDirectFile, rawPath } from './direct-file.ts
 import { removeEntrySync, renameSync } from './retrying-fs.ts';
 
 /** On Windows these names are errors, devices, streams, ways out of the folder, or second spellings of another name. */
-const unsafeOnWindows = /[\\:*?"<>|]|[. ]$|^(?:con|prn|aux|nul|conin\$|conout\$|com[\d¹²³]|lpt[\d¹²³]) *(?:\.|$)/i;
+const unsafeOnWindows =
+  /[\\:*?"<>|]|[. ]$|^(?:con|prn|aux|nul|conin\$|conout\$|com[\d\xb9\xb2\xb3]|lpt[\d\xb9\xb2\xb3]) *(?:\.|$)/i;
 
 /**
  * Opens a folder of the computer. `additions` are files and folders elsewhere, by the names that they have in this

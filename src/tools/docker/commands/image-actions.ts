@@ -116,8 +116,8 @@ function readTag(text: string) {
   }
 }
 
-/** How a registry refuses a push by somebody who does not own the name. */
-const accessDenied = 'denied: requested access';
+/** How registries refuse a push without a login, or by somebody who does not own the name. */
+const accessDenied = /^(?:denied: requested access|unauthorized: |no basic auth credentials)/;
 
 /** Pushes one tag of a repository, or all of them if `tag` is empty. */
 export async function requestPush(
@@ -130,20 +130,23 @@ export async function requestPush(
   try {
     await showProgress(await docker.engine.open('POST', `/images/${repository}/push`, call), output);
   } catch (error) {
-    if (!(error instanceof DockerExit) || !error.message.startsWith(accessDenied)) throw error;
+    if (!(error instanceof DockerExit) || !accessDenied.test(error.message)) throw error;
     throw new DockerExit(error.exitCode, error.message, await loginHint(docker, repository));
   }
 }
 
-/** For a push that Docker Hub has denied. Empty if the user has a login, or if the registry is another one. */
+/** For a push that a registry has denied. Empty if the user has a login. */
 async function loginHint({ machine }: Docker, repository: string): Promise<string> {
-  const path = /^docker\.io\/(.+)/.exec(parseImageReference(repository).repository)?.[1];
-  if (path === undefined || loginKey() in (await savedLogins(machine))) return '';
-  const [owner = '', ...rest] = path.split('/');
-  return owner === 'library'
+  const [registry = '', owner = '', ...rest] = parseImageReference(repository).repository.split('/');
+  if (loginKey(registry) in (await savedLogins(machine))) return '';
+  const isHub = registry === 'docker.io';
+  return isHub && owner === 'library'
     ? machine.errors.t(
         "Log in with 'docker login -u NAME', and tag the image as NAME/{0}. The lab takes any name and password.",
         rest.join('/'),
       )
-    : machine.errors.t("Log in first with 'docker login -u {0}'. The lab takes any password.", owner);
+    : machine.errors.t(
+        "Log in first with 'docker login -u {0}'. The lab takes any password.",
+        isHub ? owner : `NAME ${registry}`,
+      );
 }

@@ -40,7 +40,9 @@ async function update(version: string) {
   const crashing = async () => {
     await lab.run('sleep 60s');
     const columns = 'APP:.metadata.labels.app,RESTARTS:..restartCount';
-    const rows = (await lab.run(`kubectl get pods -l app!=web --no-headers -o custom-columns=${columns}`)).trim().split('\n');
+    const rows = (await lab.run(`kubectl get pods -l app!=web --no-headers -o custom-columns=${columns}`))
+      .trim()
+      .split('\n');
     expect(rows).toHaveLength(workloads.length);
     return rows.flatMap((row) => (row.endsWith(' 0') ? [] : row.split(' ')[0])).sort();
   };
