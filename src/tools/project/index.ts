@@ -25,7 +25,7 @@ export {
   type ReleaseConcern,
   refusalOfRelease,
 } from './release/release-concerns.ts';
-export { releaseJobs } from './release/release-jobs.ts';
+export { setCordon, trialLabel } from './trial/disruptions/cordon.ts';
 export type { ReleaseObject } from './release/release-objects.ts';
 export { renderSource } from './render-source.ts';
 export type { RenderedObjects, RenderFailure, RenderHost, Rendering } from './rendering.ts';

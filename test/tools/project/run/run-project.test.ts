@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { releaseJobs } from '../../../../src/tools/project/index.ts';
+import { releaseJobs } from '../../../../src/tools/project/release/index.ts';
 import { openSession } from '../../../../src/tools/project/run/lab-session.ts';
 import { runWhy } from '../../../../src/tools/why/index.ts';
 import { chart, configMap, deployment, documents, image, job, service, startRunLab } from './run-fixture.ts';
