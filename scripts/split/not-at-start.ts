@@ -25,6 +25,7 @@ const byFolder: Readonly<Record<string, string>> = {
     'commands/ shell/ lib/http/ lib/regex/ lib/tool- lib/connections lib/input lib/pa lib/server-start lib/strftime lib/zlib kernel/net/iptables-text kernel/net/netfilter kernel/process/terminal',
   'src/nodes':
     'kubelet/metrics kubelet/probes/ kubelet/static/file-pods network/follow-packet network/proxy/iptables network/proxy/ipvs network/proxy/nftables network/proxy/userspace',
+  'src/platform/real': 'machine-folder systems/direct- systems/input-pipe',
 };
 
 /**

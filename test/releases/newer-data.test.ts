@@ -31,7 +31,7 @@ describe('a data folder', { timeout: 60_000 }, () => {
     ['format-version', ['--salvage'], 4],
     ['etcd/log-0000000000000001.v3', ['--salvage'], 2],
   ])('with a later format in %s is refused and stays unchanged, with the flags %j', async (file, flags, known) => {
-    const lab = await labWith(file, '4\n');
+    const lab = await labWith(file, '5\n');
     const before = await changeTimes(lab);
     await expect(spawnLab(program, home, ['--data-dir', lab, ...flags])).rejects.toThrow(
       new Error(

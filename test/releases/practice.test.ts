@@ -20,6 +20,10 @@ import { readProgress } from '../support/read-progress.ts';
 const catalog = await readPracticeCatalog();
 const make = (recipe: Recipe | undefined) => recipe && makeExercise(catalog, recipe, 'en');
 
+/** Drops the checksum of a puzzle whose earlier Ingress the API server refuses. Its fault is still the pattern in the path. */
+const withoutChangedScene = (line: string): string =>
+  line.includes('ingress-pattern') ? line.slice(0, line.lastIndexOf(' ')) : line;
+
 describe.each(releasesSince('3bbbc089'))('practice of %s', (release) => {
   const read = (name: string) => readFileSync(recordedFile(release, name), 'utf8');
   const stored = JSON.parse(read('practice.json'));
@@ -28,7 +32,8 @@ describe.each(releasesSince('3bbbc089'))('practice of %s', (release) => {
   it('has codes that name the same exercises today', () => {
     const lines = read('practice-codes.txt').trim().split(/\r?\n/);
     const exercises = lines.map((line) => make(parseCode(line.slice(0, line.indexOf(' ')))));
-    expect(exercises.map((exercise) => exercise && describeExercise(exercise))).toEqual(lines);
+    const described = exercises.map((exercise) => (exercise ? describeExercise(exercise) : ''));
+    expect(described.map(withoutChangedScene)).toEqual(lines.map(withoutChangedScene));
   });
 
   it('is read whole, from VS Code and from an export', () => {

@@ -62,6 +62,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
   images: ['linux', 'formats/template', 'kubernetes/api', 'kubernetes/client', 'formats/messages', 'platform'],
   'nodes/containers': ['linux', 'images', 'formats/messages', 'nodes/network', 'platform', 'formats/template'],
   'nodes/kubelet': [
+    'kubernetes/portability',
     'linux',
     'images',
     'nodes/containers',
@@ -193,6 +194,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
   ],
   'tools/minikube': ['tools/shared', 'tools/kubectl', 'tools/docker', 'formats/messages', 'kubernetes/api', 'platform'],
   'tools/project': [
+    'kubernetes/portability',
     'editor/language',
     'tools/project/logs',
     'tools/why',

@@ -109,7 +109,7 @@ const clientIsReady = 'kubectl wait --for=condition=Ready pod/client';
 
 it.each([
   ['a mistyped domain', defaultCorefile.replace('kubernetes cluster.local', '%'), 'kubernetes clutser.local'],
-  ['no plugin kubernetes', '.:53 {\n%\n}', 'errors'],
+  ['no plugin kubernetes', '.:53 {\nhealth\nready\n%\n}', 'errors'],
   ['hosts without fallthrough', defaultCorefile.replace('ready', 'ready\nhosts {\n%\n}'), '192.0.2.1 a.example'],
 ])('finds a Corefile with %s', async (_, template, wrong) => {
   await lab.type(`${setCorefile(template.replace('%', wrong))}\n${client}`);

@@ -113,7 +113,9 @@ function proxyConfigMap(): BuiltInObject {
 export function networkSettingsDifferences({ metadata, data = {} }: ConfigMap): readonly Difference[] {
   if (metadata.namespace !== namespace) return [];
   if (metadata.name === dnsSettings) return corefileDifferences(data['Corefile'] ?? '');
-  return metadata.name === proxySettings ? proxyConfigDifferences(data[proxyKey] ?? '') : [];
+  // Each start writes the defaults, and must not have to load the YAML parser.
+  const text = metadata.name === proxySettings ? (data[proxyKey] ?? '') : defaultProxyConfigText;
+  return text === defaultProxyConfigText ? [] : proxyConfigDifferences(text);
 }
 
 export interface NetworkAddonOptions {

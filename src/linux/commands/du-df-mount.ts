@@ -40,7 +40,8 @@ export const du = defineCommand({
       const pause = giveWay(process);
       if (pause !== undefined) await pause;
       const { node } = process.system.files.get(path, false);
-      let size = Math.ceil(sizeOf(node) / 4096) * 4096;
+      // The target of a short link is stored in its inode.
+      let size = node.kind === 'link' && sizeOf(node) < 60 ? 0 : Math.ceil(sizeOf(node) / 4096) * 4096;
       if (node.kind === 'folder')
         for (const name of await namesIn(path, label))
           size += await walk(joinPath(path, name), joinPath(label, name), depth + 1);

@@ -3,8 +3,8 @@ import { createBytePipe, decodeText, encodeText } from '../../../src/base/index.
 import { encodeDraft, encodeRemoteEdit } from '../../../src/formats/messages/index.ts';
 import { createSimulatedLab, filesMount } from '../../nodes/containers/lab.ts';
 
-/** A command on a terminal of 60 × 5, in a busybox container that runs a script. */
-async function onTerminal(command: readonly string[], script = 'sleep 1d') {
+/** A command on a terminal of 60 × 5, in a container that runs a script. */
+async function onTerminal(command: readonly string[], script = 'sleep 1d', image = 'busybox') {
   // Loading takes real time.
   await Promise.all([
     import('../../../src/linux/commands/vi/vi.ts'),
@@ -13,7 +13,7 @@ async function onTerminal(command: readonly string[], script = 'sleep 1d') {
   ]);
   const lab = createSimulatedLab();
   const mounts = [filesMount('/config', { a: 'one\n' })];
-  const { id } = await lab.run({ image: 'busybox', command: ['sh', '-c', script], mounts, cpuLimitCores: 0.05 });
+  const { id } = await lab.run({ image, command: ['sh', '-c', script], mounts, cpuLimitCores: 0.05 });
   await lab.clock.advance(2000);
   const input = createBytePipe();
   let seen = '';
@@ -179,15 +179,11 @@ it('watch runs a command again and again, until Ctrl-C', async () => {
 });
 
 it('watch marks differences, shows only what fits, and ends when the output changes', async () => {
-  const user = await onTerminal([
-    'watch',
-    '-tgd',
-    '--interval=5',
-    '-x',
-    'sh',
-    '-c',
-    'echo x >> /f; echo n$(wc -l < /f); seq 999',
-  ]);
+  const user = await onTerminal(
+    ['watch', '-tgd', '--interval=5', '-x', 'sh', '-c', 'echo x >> /f; echo n$(wc -l < /f); seq 999'],
+    undefined,
+    'ubuntu',
+  );
   await user.type('');
   const screen = await user.type('', 6000);
   expect(screen).toMatch(/\x1b\[Jn\x1b\[7m2\x1b\[27m\r\n(?:\d\d?\r\n)+$/);

@@ -32,14 +32,16 @@ export function checkAppletFlag(process: Process, spelling: string, problem?: st
 
 /** True if the process is an applet of BusyBox, and that has no such flag. */
 export function appletLacks(process: Process, spelling: string): boolean {
-  if (spelling === '--help' || process.system.spec.isLenient || !hasBusybox(process)) return false;
+  if (spelling === '--help') return false;
   acceptedByApplet ??= new Map(
     Object.entries(flagsByApplets).flatMap(([names, flags]) =>
       words(names).map((name) => [name, new Set(words(flags))]),
     ),
   );
   const name = programName(process);
-  if (acceptedByApplet.get(name)?.has(spelling) === false) return true;
+  const accepted = acceptedByApplet.get(name);
+  if (accepted === undefined || process.system.spec.isLenient || !hasBusybox(process)) return false;
+  if (!accepted.has(spelling)) return true;
 
   const firstRelease = ownValue(firstAlpineReleases, `${name} ${spelling}`);
   if (firstRelease === undefined) return false;

@@ -1,11 +1,11 @@
 import { differenceReason, lenientAnnotation, strictInitIn } from '../../../base/index.ts';
 import type { Container } from '../../../kubernetes/api/index.ts';
+import { containerDifferences } from '../../../kubernetes/portability/index.ts';
 import type { ContainerConfig, ImageState } from '../../containers/index.ts';
 import { hostPathOf } from '../volumes/host-path.ts';
 import { objectTexts } from '../volumes/object-data.ts';
 import { AccessLog, needsAccessLog } from './access-log.ts';
 import { buildEnvironment, environmentRecord, expand } from './environment.ts';
-import { labDifferences } from './lab-differences.ts';
 import type { DrivenPod } from './node-context.ts';
 import { placeholderCommand } from './placeholder-command.ts';
 import type { PodVolumes } from './pod-volumes.ts';
@@ -47,7 +47,7 @@ export async function containerConfig(
   // The user of the real image is unknown.
   if (lenient === undefined || placeholder === undefined) verifyRunAsNonRoot(pod, spec, image.user);
   if (attempt === 0)
-    for (const { text } of labDifferences(pod, spec, image.user))
+    for (const { text } of containerDifferences(pod, spec, image.user))
       owner.tell('Normal', differenceReason, text, spec.name);
   const user = runAs(pod, spec);
   const privileges = privilegesOf(spec);

@@ -1,8 +1,8 @@
-import { type Difference, lenientAnnotation, podDifferences } from '../../../base/index.ts';
-import type { Container, Pod } from '../../../kubernetes/api/index.ts';
+import { type Difference, lenientAnnotation, podDifferences } from '../../base/index.ts';
+import type { Container, Pod } from '../api/index.ts';
 
 /** What this container may do here, but perhaps not on a real node. */
-export function labDifferences(
+export function containerDifferences(
   { metadata, spec }: Pod,
   container: Container,
   imageUser: string | undefined,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Pod } from '../../../src/kubernetes/api/index.ts';
-import { labDifferences } from '../../../src/nodes/kubelet/pod/lab-differences.ts';
+import type { Pod } from '../../src/kubernetes/api/index.ts';
+import { containerDifferences } from '../../src/kubernetes/portability/index.ts';
 
 it.each([
   [{}, []],
@@ -11,12 +11,14 @@ it.each([
 ])('says where a real node is stricter with %j', (securityContext, expected) => {
   const container = { name: 'c', volumeMounts: [{ name: 'v', mountPath: '/data' }] };
   const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'v' } }];
-  const pod = { spec: { securityContext, volumes } } as unknown as Pod;
+  const pod = { metadata: {}, spec: { securityContext, volumes } } as unknown as Pod;
   expect(
-    labDifferences(pod, container, 'root').map(({ text }) => text.split('. On a real cluster this would')[0]),
+    containerDifferences(pod, container, 'root').map(({ text }) => text.split('. On a real cluster this would')[0]),
   ).toEqual(expected);
 });
 
 it.each([{ hostPID: true }, { imagePullSecrets: [{ name: 'login' }] }])('says that %j has no effect', (spec) => {
-  expect(labDifferences({ spec } as unknown as Pod, { name: 'c' }, 'root')[0]?.text).toContain(Object.keys(spec)[0]);
+  expect(containerDifferences({ metadata: {}, spec } as unknown as Pod, { name: 'c' }, 'root')[0]?.text).toContain(
+    Object.keys(spec)[0],
+  );
 });
