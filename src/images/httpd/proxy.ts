@@ -93,11 +93,12 @@ function requestHeaders(visit: Visit, url: HttpUrl): readonly Header[] {
   const directives = applying(visit);
   const host = request.header('host') ?? '';
   const upgrade = request.header('upgrade');
+  const edited = editHeaders(rawHeaders(request.head), named(directives, 'requestheader'));
   const forwarded = (name: string, value: string): Header => [
     name,
-    [request.header(name.toLowerCase()), value].filter((part) => part !== undefined).join(', '),
+    [...edited.flatMap(([given, text]) => (given.toLowerCase() === name.toLowerCase() ? text : [])), value].join(', '),
   ];
-  const passed = editHeaders(rawHeaders(request.head), named(directives, 'requestheader')).filter(
+  const passed = edited.filter(
     ([name]) => !hopHeaders.test(name) && !/^(?:host|x-forwarded-(?:for|host|server))$/i.test(name),
   );
   return [

@@ -1,4 +1,5 @@
 // Files, and the indexes and listings of folders. Apache: the default handler, mod_dir, mod_autoindex.
+import { escapeHtml } from '../../base/index.ts';
 import { fileBytes, type FileNode, unlessFileError } from '../../linux/kernel/index.ts';
 import { contentType, fileErrorOf, httpDate, type HttpResponse } from '../../linux/lib/index.ts';
 import { encodePath } from '../encode-path.ts';
@@ -49,7 +50,7 @@ function serveFolder(visit: Visit, folder: string): Outcome {
   return fail(visit, 403, 'autoindex', `AH01276: Cannot serve directory ${folder}: ${problem}`);
 }
 
-/** Apache leaves out the files that a client may not read, as its image's configuration says of `.ht*`. */
+/** Leaves out `.ht*`, which the image's configuration denies. Apache leaves out every denied file. */
 function listing(visit: Visit, folder: string): Outcome {
   const { files, path } = visit;
   const names = unlessFileError(() => files.list(folder));
@@ -63,8 +64,6 @@ function listing(visit: Visit, folder: string): Outcome {
   const body = `<html>\n <head>\n  <title>${title}</title>\n </head>\n <body>\n<h1>${title}</h1>\n<ul>${rows.join('')}</ul>\n</body></html>\n`;
   return { response: { status: 200, headers: [['Content-Type', 'text/html;charset=ISO-8859-1']], body } };
 }
-
-const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 function fileResponse(visit: Visit, file: string, node: FileNode): HttpResponse {
   const body = fileBytes(node);

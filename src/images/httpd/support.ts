@@ -71,12 +71,15 @@ export function onlyTunes(name: string): boolean {
 
 const header =
   /^(?:always |onsuccess )?(?:unset \S+|(?:set|add|append|merge|setifempty) \S+ (?!expr=)[^%\n]*)(?: early)?$/i;
-const addresses = String.raw`(?: (?:\d{1,3}(?:\.\d{1,3}){0,3}(?:/\d{1,2})?|[\da-f]*:[\da-f:/]*))+`;
+const byte = String.raw`(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)`;
+/** The first numbers of an address, a CIDR, or anything of IPv6, which no client has. */
+const addresses = String.raw`(?: (?:${byte}(?:\.${byte}){0,3}|${byte}(?:\.${byte}){3}/(?:3[0-2]|[12]?\d)|[\da-f]*:[\da-f:/]*))+`;
 const fromAddresses = new RegExp(`^from(?: all| localhost|${addresses.slice(0, -1)})+$`, 'i');
 const compression = /^(?:(?:DEFLATE|BROTLI_COMPRESS);?)+(?: |$)/i;
 
 /** By directive: the arguments with which it works, if it has others too. */
 const workingArguments = new Map([
+  ['<virtualhost', /^(?:(?:\*|_default_|0\.0\.0\.0|\[::\])(?::(?:\d+|\*))?(?: |$))+$/],
   ['addoutputfilterbytype', compression],
   ['allow', fromAddresses],
   ['authbasicprovider', /^file$/],

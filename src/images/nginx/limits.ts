@@ -63,11 +63,11 @@ async function limitRequests(exchange: Exchange): Promise<Outcome | undefined> {
 
 function fillBucket({ args, zone, zoneArgs, id }: Limit, usage: Usage | undefined, nowMs: number) {
   const rateText = option(zoneArgs, 'rate') ?? '1';
-  const ratePerSecond = Math.floor((Number.parseInt(rateText, 10) * 1000) / (rateText.endsWith('m') ? 60 : 1));
-  const leaked = Math.floor((ratePerSecond * Math.max(0, nowMs - (usage?.atMs ?? 0))) / 1000);
+  const thousandthsPerSecond = Math.floor((Number.parseInt(rateText, 10) * 1000) / (rateText.endsWith('m') ? 60 : 1));
+  const leaked = Math.floor((thousandthsPerSecond * Math.max(0, nowMs - (usage?.atMs ?? 0))) / 1000);
   const excess = usage === undefined ? 0 : Math.max(0, usage.amount - leaked + 1000);
   const undelayed = args.includes('nodelay') ? excess : Number(option(args, 'delay') ?? 0) * 1000;
-  const delayMs = Math.floor((Math.max(0, excess - undelayed) * 1000) / ratePerSecond);
+  const delayMs = Math.floor((Math.max(0, excess - undelayed) * 1000) / thousandthsPerSecond);
   return { id, zone, excess, delayMs, isFull: excess > Number(option(args, 'burst') ?? 0) * 1000 };
 }
 

@@ -43,8 +43,12 @@ function* set(call: Call, words: readonly string[]): Work<Reply> {
     }
   }
 
+  const appendedBefore = server.settings.get('appendonly');
   for (const change of changes.values()) change();
-  if (changes.has('appendonly') && server.files.appends) yield* server.files.save('appendfilename');
+  if (changes.has('appendonly') && server.files.appends && !(yield* server.files.save('appendfilename'))) {
+    server.settings.set('appendonly', appendedBefore); // otherwise the next write would begin a file without the keys
+    refuse("CONFIG SET failed (possibly related to argument 'appendonly') - Unable to turn on AOF. Check server logs.");
+  }
   if (changes.has('maxmemory') || changes.has('maxmemory-policy')) yield* server.makeRoom();
   return ok;
 }

@@ -1,10 +1,9 @@
 import { message } from '../../base/index.ts';
-import type { Ingress } from '../../kubernetes/api/index.ts';
+import { type Ingress, ingressClassNameOf } from '../../kubernetes/api/index.ts';
 import { nginxAnnotation, usesPatterns } from '../ingress-rule.ts';
 import { type Mistake, setField } from './mistake.ts';
 
-const isOfNginx = ({ spec, metadata }: Ingress): boolean =>
-  (spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? 'nginx') === 'nginx';
+const isOfNginx = (ingress: Ingress): boolean => (ingressClassNameOf(ingress) ?? 'nginx') === 'nginx';
 const isCanary = (ingress: Ingress): boolean => nginxAnnotation(ingress, 'canary') === 'true';
 
 const routesOf = ({ spec }: Ingress) =>

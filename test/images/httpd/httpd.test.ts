@@ -69,6 +69,15 @@ it('says how long a client may keep a file, by its type', async () => {
   expect(output.match(/^Expires: .* GMT/gm)).toHaveLength(3);
 });
 
+it('passes on no forwarded address that RequestHeader has removed', async () => {
+  const more = `${loadLines('modules', ['proxy', 'proxy_http'])}RequestHeader unset X-Forwarded-For
+    ProxyPass / http://127.0.0.1:81/`;
+  const script = `${withCurl}; apt-get install -y netcat-openbsd > /dev/null; cat /given/more >> conf/httpd.conf
+    httpd-foreground > /dev/null 2>&1 & server=$!; sleep 9 | nc -l 81 > /tmp/seen & sleep 1
+    curl -sm 1 -H 'X-Forwarded-For: 192.0.2.1' localhost; grep -i forwarded-for /tmp/seen; kill $server`;
+  expect(await run(script, { more })).toBe('X-Forwarded-For: 127.0.0.1\r\n');
+});
+
 const invalid = (name: string) =>
   `Invalid command '${name}', perhaps misspelled or defined by a module not included in the server configuration`;
 
@@ -81,6 +90,9 @@ it.each([
   ['LoadModule php_module modules/libphp.so', 'Cannot load modules/libphp.so into server'],
   ['<If "true">\n</If>', 'does not support "<If>"'],
   ['AddHandler cgi-script .cgi', 'does not support "AddHandler"'],
+  ['<VirtualHost 127.0.0.1:80>\n</VirtualHost>', 'does not support "<VirtualHost'],
+  ['<Location />\nDeny from 10.244/16\n</Location>', 'does not support "Deny from 10.244/16"'],
+  ['<Location />\nRequire ip 10.0.0.0/33\n</Location>', 'does not support "Require ip 10.0.0.0/33"'],
   ['DirectorySlash Off', 'does not support "DirectorySlash Off"'],
   ['Header set A b env=c', 'does not support "Header set A b env=c"'],
   ['<Location />\nRequire host a\n</Location>', 'does not support "Require host a"'],

@@ -50,6 +50,14 @@ describe('the configuration of Redis', () => {
     expect(await play(script)).toEqual(['OK', 'masterauth', '--b', 'save']);
   });
 
+  it('does not turn on appendonly if its file cannot be written', async () => {
+    expect(await play("serve --dir /in; ask 'config set appendonly yes' 'config get appendonly'")).toEqual([
+      expect.stringContaining('Unable to turn on AOF'),
+      'appendonly',
+      'no',
+    ]);
+  });
+
   it('refuses by name what CONFIG SET can change only in the original', async () => {
     expect(await play("serve; ask 'config set port 1' 'config set tls-replication yes'")).toEqual([
       expect.stringContaining("this lab's redis can't change 'port'"),

@@ -1,10 +1,13 @@
 import { lenientAnnotation } from '../../../base/index.ts';
+import { isValidImageName, parseImageReference } from '../../../formats/index.ts';
+import { catalog, createRegistry } from '../../../images/index.ts';
 import { type Container, pods } from '../../../kubernetes/api/index.ts';
 import { ranBefore } from './node-runtimes.ts';
 import { type PodTemplate, updatePodTemplates } from './pod-templates.ts';
 import type { StoredObjects } from './stored-objects.ts';
 
 const databaseName = /postgres|redis|mysql|mariadb|mongo/;
+const dataFolder = /^\/(?:data|bitnami|var\/lib\/(?:postgresql|mysql))(?:\/|$)/;
 
 /**
  * Releases before 0.10 ran probes, commands and settings that fail in the original images. A database that relies on one
@@ -24,6 +27,7 @@ function annotated<T extends PodTemplate>(pod: T): T | undefined {
 
 /** The user's own image may have any name, but it keeps its data where its base does. */
 function isDatabase({ image = '', volumeMounts = [] }: Container): boolean {
-  const folders = volumeMounts.map(({ mountPath }) => mountPath).filter((path) => path.startsWith('/var/lib/'));
-  return [image, ...folders].some((name) => databaseName.test(name));
+  if (databaseName.test(image)) return true;
+  if (!volumeMounts.some(({ mountPath }) => dataFolder.test(mountPath)) || !isValidImageName(image)) return false;
+  return !createRegistry(catalog).repositories().has(parseImageReference(image).repository);
 }

@@ -38,7 +38,7 @@ export async function openBindAttributes(
       const before = table.get(key);
       table.delete(key);
       table.set(key, { ...before, ...attributes });
-      if (table.size > filesMax) table.delete(table.keys().next().value ?? '');
+      if (table.size > filesMax) table.delete(findOldest(table));
       changeCount++;
     },
     forget({ lastingIdentity }) {
@@ -51,4 +51,10 @@ export async function openBindAttributes(
       savedCount = Math.max(savedCount, count);
     },
   };
+}
+
+/** Spares links while there are other files, because a link without its attributes becomes a file. */
+function findOldest(table: ReadonlyMap<string, FileAttributes>): string {
+  for (const [key, { isLink }] of table) if (!isLink) return key;
+  return table.keys().next().value ?? '';
 }

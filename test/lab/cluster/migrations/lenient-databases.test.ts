@@ -2,7 +2,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { noEncryption } from '../../../../src/control-plane/apiserver/index.ts';
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { nodes } from '../../../../src/kubernetes/api/index.ts';
-import { migrateStore } from '../../../../src/lab/cluster/migrations/migrate.ts';
+import { migrateItems, migrateStore } from '../../../../src/lab/cluster/migrations/migrate.ts';
+import { valueFor } from '../../../../src/lab/cluster/restore/keys.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
 import { deployment } from '../../../add-ons/manifests.ts';
 import { startNetworkLab } from '../../../add-ons/network-lab.ts';
@@ -67,4 +68,21 @@ it('keeps the databases of 0.9 running, also in new pods, until their annotation
 it('leaves the databases of today as they are, as a restore needs', async () => {
   const { crashing } = await update('0.10.0');
   expect(await crashing()).toEqual(Object.keys(containers).sort());
+});
+
+it.each([
+  ['shop-cache:1', '/data', true],
+  ['ghcr.io/me/db', '/var/lib/postgresql/data', true],
+  ['shop:1', '/database-scripts', false],
+  ['nginx', '/data', false],
+])('takes the image %s with a volume at %s for a database: %s', (image, mountPath, isDatabase) => {
+  const objects = [
+    { kind: 'Node', status: { nodeInfo: { containerRuntimeVersion: 'drydock://0.9.0' } } },
+    { kind: 'Pod', spec: { containers: [{ name: 'c', image, volumeMounts: [{ name: 'v', mountPath }] }] } },
+  ];
+  const items = objects.map((object) => ({
+    ...{ key: `/registry/${object.kind}/a`, createRevision: 1, modRevision: 1, version: 1 },
+    value: valueFor({ apiVersion: 'v1', metadata: { name: 'a' }, ...object } as never),
+  }));
+  expect(JSON.stringify(migrateItems(items).entries()).includes('lab.drydock.dev/lenient')).toBe(isDatabase);
 });
