@@ -54,3 +54,13 @@ it.each([
 ])('initdb with %j: %s', async (environment, expected) => {
   expect(await logOf({ environment })).toContain(expected);
 });
+
+it('takes a locale that localedef has generated', async () => {
+  const command = ['sh', '-c', 'localedef -i ko_KR -c -f UTF-8 ko_KR.UTF-8; exec docker-entrypoint.sh postgres'];
+  expect(await logOf({ command, environment: { LANG: 'ko_KR.utf8' } })).toContain(reachesEngine);
+});
+
+it('names a data folder that its user may not enter', async () => {
+  const command = ['sh', '-c', 'mkdir -m 700 /pg; exec gosu nobody docker-entrypoint.sh postgres'];
+  expect(await logOf({ command, environment: { PGDATA: '/pg' } })).toMatch(/directory "\/pg": Permission denied/);
+});

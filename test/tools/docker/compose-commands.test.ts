@@ -32,6 +32,7 @@ it('Compose refuses a key that it lacks, unless that only tunes', { ...needsGnuT
       up('volumes: [data:/data]', ', volumes: {data: {driver_opts: {o: bind}}}'),
       /volumes\.data: .*driver_opts.*\[1\]/s,
     ],
+    [up('network_mode: "service:db"}, db: {image: alpine'), /does not have network_mode: service:db.*\[1\]/s],
     [up('shm_size: 1g'), /ignores shm_size.*Started.*\[0\]/s],
   ]);
 });
@@ -54,6 +55,7 @@ it('a public registry takes a push only after a login', { ...needsGnuTools, time
   const push = (host: string): string => `docker tag alpine ${host}/me/app; docker push ${host}/me/app; echo "[$?]"`;
   await expectOutputs([
     [`docker pull -q alpine; ${push('ghcr.io')}`, /unauthorized.*\[1\]/s],
+    [`docker push ghcr.io/me/app 2>&1 | grep -o "'docker login.*'"`, /^'docker login -u NAME ghcr\.io'/],
     [push('1.dkr.ecr.ap-northeast-2.amazonaws.com'), /no basic auth credentials.*\[1\]/s],
     [push('registry.local:5000'), /digest: .*\[0\]/s],
     [`docker login -u me -p any ghcr.io; ${push('ghcr.io')}`, /digest: .*\[0\]/s],

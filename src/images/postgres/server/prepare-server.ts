@@ -11,7 +11,7 @@
 // - No timeout counts the wait for another client's transaction, or the time before a client's first query.
 // - COPY FROM STDIN must be a simple query of its own.
 import { decodeText, encodeText, databaseDifferences } from '../../../base/index.ts';
-import { type FileSystem, type Process, reportDifference } from '../../../linux/kernel/index.ts';
+import { FileError, type FileSystem, type Process, reportDifference } from '../../../linux/kernel/index.ts';
 import {
   changeErrorText,
   dropRoot,
@@ -51,9 +51,18 @@ more information on how to properly start the server.`;
 
 /** Prepares the data folder, and gives up root. Throws StartFailure. */
 export async function prepareServer(process: Process): Promise<ServerPlan> {
+  const wanted = process.path(process.variable('PGDATA') || oldData);
+  try {
+    return await planStart(process, wanted);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    throw new StartFailure(`postgres: could not access directory "${wanted}": ${error.message}`);
+  }
+}
+
+async function planStart(process: Process, wanted: string): Promise<ServerPlan> {
   const { files } = process.system;
   const major = process.variable('PG_MAJOR');
-  const wanted = process.path(process.variable('PGDATA') || oldData);
   const unversioned = openUnversionedData(process, wanted);
   const data = unversioned ?? wanted;
   const refusal = standbyRefusal(process, data);

@@ -28,7 +28,7 @@ export interface ServiceSurroundings extends ComposeModel {
 
 export type ComposeService = ReturnType<typeof readService>;
 
-/** The other keys of a service have no effect here. The user gets a warning. */
+/** The other keys of a service are refused, unless they only tune. */
 const usedKeys = `build cap_add cap_drop command configs container_name cpus depends_on deploy entrypoint env_file
   environment expose extra_hosts healthcheck hostname image init labels links mem_limit network_mode networks platform
   ports privileged profiles pull_policy read_only restart scale secrets security_opt stdin_open stop_grace_period
@@ -115,7 +115,13 @@ function ignoredKeysOf(service: ComposeValue): readonly string[] {
     mapping.keys().filter((key) => !used.includes(key) && !key.startsWith('x-'));
   const ofBuild = isMapping(build.raw) ? unusedIn(build, usedBuildKeys).map((key) => `build.${key}`) : [];
   const platform = service.at('platform').text() || platformFlag.default;
-  return [...unusedIn(service, usedKeys), ...(platform === platformFlag.default ? [] : ['platform']), ...ofBuild];
+  const networkMode = service.at('network_mode').text() ?? '';
+  return [
+    ...unusedIn(service, usedKeys),
+    ...(platform === platformFlag.default ? [] : ['platform']),
+    ...(networkMode.startsWith('service:') ? [`network_mode: ${networkMode}`] : []),
+    ...ofBuild,
+  ];
 }
 
 function processOf(service: ComposeValue) {
