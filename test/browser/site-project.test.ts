@@ -54,6 +54,14 @@ it('a developer edits a chart, and watches an app and its log', async ({ browser
     await page.keyboard.press('Control+c');
     await runInTerminal(page, 'echo back $((1))', 'back 1');
   });
+  await step('a container and the terminal append to one file of a bind mount', async () => {
+    const append = "docker run --rm -u 1000 -v ./out:/out busybox sh -c 'echo b >> /out/log'";
+    await runInTerminal(
+      page,
+      `clear; mkdir out; echo a > out/log; ${append}; echo c >> out/log; echo $(cat out/log)`,
+      'a b c',
+    );
+  });
 
   await step('the tab shows the log', async () => {
     await focusFirstGroup(page);

@@ -103,10 +103,14 @@ export async function goOnIntoPractice(page: Page, step: Step, scratch: string):
     assert.deepEqual((await shownExercise(page)).explainedBy[0]?.lesson, 'expose');
   });
   await step('an exercise that was only read is replaced without a question', async () => {
+    // An exercise's terminal takes the focus when it opens, which would close a list.
+    const untilTerminal = (code: string) => untilShown(page, `practice-${code.toLowerCase()} $`);
     const { code } = await shownExercise(page);
+    await untilTerminal(code);
     await run(page, 'command.newTask');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: inKorean('Any domain') }).click();
-    await webviewWith(page, `.code:not(:text-is("${code}"))`);
+    const next = await webviewWith(page, `.code:not(:text-is("${code}"))`);
+    await untilTerminal(await next.locator('.code').innerText());
   });
   await step('a command changes the language', async () => {
     await run(page, 'command.changeLanguage');
