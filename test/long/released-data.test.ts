@@ -170,6 +170,37 @@ it.each(sampleSince('b1c1bcab'))('opens a PostgreSQL database of %s', async (rel
   await checkPostgres(lab);
 });
 
+it('keeps a database, an Ingress and a container of 64255d3e running that the originals would refuse', async () => {
+  const old = buildRelease('64255d3e');
+  const lab = new StoredLab(old);
+  const livenessProbe = { exec: { command: ['sh', '-c', 'pgrep redis-server'] }, periodSeconds: 1 };
+  const redis = { name: 'redis', args: ['--maxmemory-clients', '1mb'], livenessProbe };
+  await lab.start(old);
+  await lab.run('kubectl create deployment cache --image=redis:7');
+  await lab.run(
+    'kubectl patch deployment cache -p',
+    JSON.stringify({ spec: { template: { spec: { containers: [redis] } } } }),
+  );
+  await lab.run('kubectl rollout status deployment/cache');
+  await lab.run('kubectl create deployment web --image=nginx');
+  await lab.run('kubectl expose deployment web --port=80');
+  const rewrite = '--annotation=nginx.ingress.kubernetes.io/rewrite-target=/$2';
+  await lab.run(`kubectl create ingress web --class=nginx --rule=/app(/|$)(.*)*=web:80 ${rewrite}`);
+  await lab.run('docker run -d --name kept redis:7 --maxmemory-clients 1mb');
+
+  lab.tools = today;
+  await lab.start(today);
+  expect(await lab.soon('kubectl exec deployment/cache -- sh -c', 'pgrep redis-server && redis-cli ping')).toContain(
+    'PONG',
+  );
+  expect(await lab.run('kubectl rollout history deployment/cache')).not.toMatch(/^3/m);
+  expect(await lab.soon('docker exec kept redis-cli ping')).toBe('PONG\n');
+  expect(await lab.soon('kubectl exec deployment/web -- curl -sf', 'http://lab-ingress.kube-system/app/')).toContain(
+    'Welcome',
+  );
+  await expect(lab.run('docker run --rm redis:7 --maxmemory-clients 1mb')).rejects.toThrow('maxmemory-clients');
+});
+
 it('keeps a digest of 3bbbc089 and a failed Helm release working, also after a restore', async () => {
   const old = buildRelease('3bbbc089');
   const lab = new StoredLab(old);

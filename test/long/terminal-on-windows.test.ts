@@ -59,4 +59,13 @@ describe('drydock shell on Windows', needsWine, async () => {
       `${JSON.stringify([...words, onDrive(path.join(workspace, 'a'))])}\n`,
     );
   });
+
+  it('leaves the input that a program does not read to the next command', async () => {
+    await writeFile(path.join(workspace, 'idle.cmd'), `@"${onDrive(node)}" -e 1\r\n`);
+    await writeFile(path.join(workspace, 'copy.cmd'), `@"${onDrive(node)}" -p "fs.readFileSync(0, 'utf8').trim()"\r\n`);
+    const loop = 'seq 3 | while read line; do ./idle.cmd; echo $line; done > lines; echo all | ./copy.cmd >> lines';
+    await writeFile(path.join(workspace, 'loop.sh'), `${loop}\n`);
+    await play([['$', './loop.sh; ./idle.cmd; exit\r']]);
+    expect(await readFile(path.join(workspace, 'lines'), 'utf8')).toBe('1\n2\n3\nall\n');
+  });
 });
