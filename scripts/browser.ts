@@ -166,6 +166,11 @@ export async function closeWelcome(page: Page): Promise<void> {
   // A page takes the focus when it gets its texts and when VS Code shows its frame, also from a palette that is open.
   for (const frame of [welcome, await webviewWith(page, '.summary')])
     await frame.parentFrame()?.locator('#active-frame').waitFor();
+  await closeAllEditors(page);
+}
+
+/** Resolves when the last tab is gone. A command before that could reveal a panel that is about to close. */
+export async function closeAllEditors(page: Page): Promise<void> {
   await runCommand(page, 'View: Close All Editors');
   await page.locator('.tab').first().waitFor({ state: 'detached' });
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Frame, Page } from 'playwright-core';
-import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { readLessons, readPracticeCatalog } from '../../../scripts/lesson/course.ts';
 import { drawPuzzle, formatCode, makeExercise } from '../../../src/editor/practice/index.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
@@ -115,12 +115,12 @@ async function puzzles({ page, step, lab }: UserWindow): Promise<void> {
     await press(await webviewWith(page, '.exercise h1'), 'Start over');
     await agree(page, 'Start over');
     await webviewWith(page, '.cover.open');
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     const opening = openPuzzle(page, 'target-port');
     const dialog = page.locator('.monaco-dialog-box');
     await Promise.race([opening, dialog.waitFor().then(() => agree(page, 'Open the exercise'))]);
     const { code } = await opening;
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await runCommand(page, 'Drydock: Open Graph');
     const graph = await webviewWith(page, '.cover.left');
     await graph.locator('.pod.ready[title^=mine]').waitFor();

@@ -1,7 +1,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { runCommand } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand } from '../../../scripts/browser.ts';
 import { until } from '../../../scripts/lesson/until.ts';
 import { lockHolder } from '../../../src/platform/real/index.ts';
 import { agree } from './take-lesson.ts';
@@ -56,8 +56,7 @@ export async function clearWindow({ page, translate }: UserWindow): Promise<void
   }
 
   await runCommand(page, 'Terminal: Kill All Terminals');
-  await runCommand(page, 'View: Close All Editors');
-  await page.locator('.tab').first().waitFor({ state: 'detached' });
+  await closeAllEditors(page);
   const inOwnLab = new RegExp(`${translate('My lab')} · |Drydock: ${translate('stopped')}`);
   await page.locator('.statusbar-item', { hasText: inOwnLab }).waitFor();
   await page.locator('.part.sidebar').waitFor(); // a lesson gives it back
