@@ -188,12 +188,10 @@ it('works through a node port, a port-forward and the prefix of an Ingress, each
       '--annotation=nginx.ingress.kubernetes.io/rewrite-target=/$1',
   );
   // That command can't write the only path type that allows a pattern.
-  const patch = Object.entries({ pathType: 'ImplementationSpecific', path: '/graphs/(.*)' }).map(([field, value]) => ({
-    op: 'replace',
-    path: `/spec/rules/0/http/paths/0/${field}`,
-    value,
-  }));
-  await type(`kubectl patch ingress grafana -n charts --type=json -p '${JSON.stringify(patch)}'`);
+  const rule =
+    '{path: /graphs/(.*), pathType: ImplementationSpecific, backend: {service: {name: grafana, port: {name: main}}}}';
+  const patch = `spec: {rules: [{host: charts.localhost, http: {paths: [${rule}]}}]}`;
+  await type(`kubectl patch ingress grafana -n charts --type=merge -p "${patch}"`);
   const readIngress = async () => JSON.parse(await type('kubectl get ingress grafana -n charts -o json'));
   await expect.poll(async () => outsideAddresses(await readIngress(), 'Ingress'), patience).toHaveLength(1);
   const ingressPort = (await readIngress()).status.loadBalancer.ingress[0].ports?.[0].port ?? 80;
