@@ -1,4 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { readInitdbOptions } from '../../../src/images/postgres/server/initdb-options.ts';
+import { skippedRecordOf } from '../../../src/images/skipped-record.ts';
 import { createLab, filesMount } from '../../nodes/containers/lab.ts';
 
 /** This lab has no engine, so a server that passes the container's checks ends here. */
@@ -63,4 +65,13 @@ it('takes a locale that localedef has generated', async () => {
 it('names a data folder that its user may not enter', async () => {
   const command = ['sh', '-c', 'mkdir -m 700 /pg; exec gosu nobody docker-entrypoint.sh postgres'];
   expect(await logOf({ command, environment: { PGDATA: '/pg' } })).toMatch(/directory "\/pg": Permission denied/);
+});
+
+it.each([
+  ['ko_KR.utf8', 'bytes'],
+  ['de_DE.utf8', 'glibc'],
+])('sorts a new database in the generated locale %s by %s', (locale, order) => {
+  const find = (path: string) => (path === skippedRecordOf('localedef') ? {} : undefined);
+  const process = { variable: (name: string) => (name === 'LANG' ? locale : undefined), system: { files: { find } } };
+  expect(readInitdbOptions(process as never).order).toBe(order);
 });

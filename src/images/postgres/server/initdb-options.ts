@@ -28,10 +28,13 @@ export function readInitdbOptions(process: Process): InitdbOptions {
 
   const methodFor = (kind: string) => options.get(`--auth-${kind}`) ?? options.get('--auth') ?? 'trust';
   const usualMethod = Number(process.variable('PG_MAJOR')) < 14 ? 'md5' : 'scram-sha-256';
+  const collate = localeOf(process, options, 'collate');
+  // A Korean locale sorts Hangul by its code points, which glibc's en_US does not.
+  const isBytewise = hasMusl(process) || collate.startsWith('ko_');
   return {
-    collate: localeOf(process, options, 'collate'),
+    collate,
     ctype: localeOf(process, options, 'ctype'),
-    order: hasMusl(process) ? 'bytes' : 'glibc',
+    order: isBytewise ? 'bytes' : 'glibc',
     timeZones: [process.variable('TZ') ?? '', hasMusl(process) ? 'UTC' : 'Etc/UTC'],
     settings: all.filter(([name]) => name === '--set').map(([, value]) => value),
     methods: {
