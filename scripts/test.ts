@@ -52,9 +52,10 @@ const early = runnable.filter(({ need, suite }) => need === 'browser' || suite =
 const walks = Promise.resolve(download).then(() => testEditor(early));
 await vitest('foreground');
 await download;
-// The other tests in VS Code often wait, and have short time limits.
-const late = runnable.filter((test) => !early.includes(test));
-await Promise.all([walks, ...late.map((test) => testEditor([test])), background]);
+// One browser runs at a time: several starve each other on a slow machine, and the background fills the idle core.
+await walks;
+await testEditor(runnable.filter((test) => !early.includes(test)));
+await background;
 
 await saveCpuTimes();
 const [seconds, cpuSeconds] = [process.uptime(), readCpuMs() / 1000].map(Math.round);

@@ -9,10 +9,11 @@ import path from 'node:path';
 import { format } from 'node:util';
 import { launchChromium, plainFiles } from '../../scripts/browser.ts';
 import { ensureCodeServer, startCodeServer } from '../../scripts/code-server.ts';
+import { createDeferred } from '../../src/base/index.ts';
 import { quietSettings } from '../support/window/walk.ts';
 
-/** The whole suite takes far less; a hang must not hold everything up. */
-const suiteMsMax = 240_000;
+/** Each test has a shorter limit and prints its result, so a longer silence is a hang. The suite has no limit. */
+const silenceMsMax = 300_000;
 /** What the workbench itself logs there. */
 const noise =
   /^(Resolv|Creating a socket|\[|Updating additional|Timed out waiting for auth|getaddrinfo|Ignoring|Error fetching|Failed to fetch|rejected promise|Cannot find module '.*watchdog')/;
@@ -37,11 +38,17 @@ const browser = await launchChromium();
 let exitCode = 1;
 try {
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 }, ...plainFiles })).newPage();
-  const exited = new Promise<number>((resolve) => void page.exposeFunction('codeAutomationExit', resolve));
+  const exit = createDeferred<number>();
+  const watchdog = setTimeout(() => {
+    console.error(`the suite has printed nothing for ${silenceMsMax} ms`);
+    exit.resolve(124);
+  }, silenceMsMax);
+  await page.exposeFunction('codeAutomationExit', exit.resolve);
   await page.exposeFunction('codeAutomationLog', (type: string, args: unknown[]) => {
     const line = format(...args);
-    if (!noise.test(line) && !line.includes('Could not locate the bindings file'))
-      (type === 'error' ? process.stderr : process.stdout).write(`${line}\n`);
+    if (noise.test(line) || line.includes('Could not locate the bindings file')) return;
+    (type === 'error' ? process.stderr : process.stdout).write(`${line}\n`);
+    if (type === 'log') watchdog.refresh(); // VS Code's own warnings may go on during a hang
   });
   const remote = (file: string) => `vscode-remote://${running.host}${encodeURI(path.resolve(file))}`;
   const payload = ['extensionDevelopmentPath', 'extensionTestsPath'].map((name) => [
@@ -51,8 +58,7 @@ try {
   const query = new URLSearchParams(folder === undefined ? { ew: 'true' } : { folder });
   query.set('payload', JSON.stringify([...payload, ['skipWelcome', 'true'], ['skipReleaseNotes', 'true']]));
   await page.goto(`${running.url}?${query}`, { waitUntil: 'commit' });
-  exitCode = await Promise.race([exited, new Promise<number>((resolve) => setTimeout(() => resolve(124), suiteMsMax))]);
-  if (exitCode === 124) console.error(`the suite did not end within ${suiteMsMax} ms`);
+  exitCode = await exit.promise;
 } finally {
   await browser.close();
   await running.stop();

@@ -45,8 +45,7 @@ describe('what can be done with an object', () => {
   const client = async () => (await api.whenReady()).client;
   const live = async () => (await client()).resource(deployments).get({ namespace: 'default', name: 'act' });
 
-  before(async function () {
-    this.timeout(60_000);
+  before(async () => {
     api = await extension.activate();
     await api.start();
     const document = await openText(manifest(1));
@@ -171,8 +170,7 @@ describe('what can be done with an object', () => {
     assert.equal((await live()).spec.replicas, 3);
   });
 
-  it('opens logs and forwards a port', async function () {
-    this.timeout(40_000);
+  it('opens logs and forwards a port', async () => {
     const pod = await eventually('a ready pod', async () =>
       (await (await client()).resource(pods).list({ namespace: 'default', labelSelector: 'app=act' })).items.find(
         isPodReady,
@@ -191,8 +189,7 @@ describe('what can be done with an object', () => {
     assert.equal(await eventually('an answer through the port', () => statusOf(port)), 200);
   });
 
-  it('says what is wrong with YAML that does not parse, and with an object that is too large', async function () {
-    this.timeout(40_000);
+  it('says what is wrong with YAML that does not parse, and with an object that is too large', async () => {
     const broken = await openText('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: broken\ndata: {}\n');
     await vscode.commands.executeCommand('drydock.apply', broken.uri);
     assert.ok(

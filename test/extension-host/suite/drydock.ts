@@ -16,8 +16,7 @@ describe('Drydock in VS Code', () => {
   let api: DrydockApi;
   const client = async () => (await api.whenReady()).client;
 
-  before(async function () {
-    this.timeout(60_000);
+  before(async () => {
     api = await extension.activate();
     await api.start();
   });
@@ -158,33 +157,27 @@ describe('Drydock in VS Code', () => {
     assert.equal(deployment.spec.replicas, 2);
   });
 
-  it('comes back with everything in it when the cluster host is killed', async function () {
-    this.timeout(45_000);
+  it('comes back with everything in it when the cluster host is killed', async () => {
     const before = api.clusterPid as number;
     process.kill(before, 'SIGKILL');
     await eventually(
       'another process',
       () => api.clusterPid !== undefined && api.clusterPid !== before && api.state === 'running',
-      30_000,
     );
     const deployment = await (await client())
       .resource(deployments)
       .get({ namespace: 'default', name: 'nginx-deployment' });
     assert.equal(deployment.spec.replicas, 2);
-    await eventually(
-      'its pods run again',
-      async () => {
-        const { items } = await (await client())
-          .resource(pods)
-          .list({ namespace: 'default', labelSelector: 'app=nginx' });
-        return (
-          items.length === 2 &&
-          items.every((pod) =>
-            pod.status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True'),
-          )
-        );
-      },
-      20_000,
-    );
+    await eventually('its pods run again', async () => {
+      const { items } = await (await client())
+        .resource(pods)
+        .list({ namespace: 'default', labelSelector: 'app=nginx' });
+      return (
+        items.length === 2 &&
+        items.every((pod) =>
+          pod.status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True'),
+        )
+      );
+    });
   });
 });

@@ -28,8 +28,7 @@ describe('the editor, before anything is applied', () => {
   let api: DrydockApi;
   const client = async () => (await api.whenReady()).client;
 
-  before(async function () {
-    this.timeout(60_000);
+  before(async () => {
     api = await extension.activate();
     await api.start();
   });

@@ -11,8 +11,7 @@ const settleMs = 2000;
 const delayP999MsMax = 250;
 
 describe('the extension host', () => {
-  it(`stays free while ${pods} pods start under an open graph`, async function () {
-    this.timeout(90_000);
+  it(`stays free while ${pods} pods start under an open graph`, async () => {
     const api = await extension.activate();
     const { client } = await api.start();
     await vscode.commands.executeCommand('drydock.openGraph');
@@ -32,14 +31,10 @@ describe('the extension host', () => {
         },
       },
     } as never);
-    await eventually(
-      'all that the nodes hold are ready',
-      async () => {
-        const { status } = await client.resource(deployments).get({ namespace: 'default', name: 'many' });
-        return (status?.readyReplicas ?? 0) >= pods;
-      },
-      60_000,
-    );
+    await eventually('all that the nodes hold are ready', async () => {
+      const { status } = await client.resource(deployments).get({ namespace: 'default', name: 'many' });
+      return (status?.readyReplicas ?? 0) >= pods;
+    });
     await new Promise((resolve) => setTimeout(resolve, settleMs));
     const histogram = stopMonitor();
     const [median, p999, max] = [histogram.percentile(50), histogram.percentile(99.9), histogram.max].map(

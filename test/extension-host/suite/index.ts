@@ -3,9 +3,12 @@ import Mocha from 'mocha';
 /** The argument of run.ts: only tests whose names have it. Empty: all but those marked `(long)`. */
 declare const onlyTestsWith: string;
 
+/** Only a test that hangs takes so long, also on a slow and busy machine. */
+const testMsMax = 180_000;
+
 /** Called by VS Code's extension host. Resolves when all tests have passed; the last line counts them. */
 export async function run(): Promise<void> {
-  const mocha = new Mocha({ ui: 'bdd', timeout: 30_000, color: false, reporter: 'spec' });
+  const mocha = new Mocha({ ui: 'bdd', timeout: testMsMax, color: false, reporter: 'spec' });
   if (onlyTestsWith === '') mocha.fgrep('(long)').invert();
   else mocha.fgrep(onlyTestsWith);
   mocha.suite.emit('pre-require', globalThis, '', mocha);

@@ -5,11 +5,13 @@ export const extension = vscode.extensions.getExtension<DrydockApi>('drydock.dry
 export const folder = (): vscode.Uri => vscode.workspace.workspaceFolders?.[0]?.uri as vscode.Uri;
 export const file = (name: string): vscode.Uri => vscode.Uri.joinPath(folder(), name);
 
+/** Only a failure takes so long. */
+const limitMs = 60_000;
+
 /** Waits until the value is there; what is awaited goes into the failure. */
 export async function eventually<T>(
   what: string,
   look: () => T | undefined | false | Promise<T | undefined | false>,
-  limitMs = 15_000,
 ): Promise<T> {
   const deadline = Date.now() + limitMs;
   for (;;) {

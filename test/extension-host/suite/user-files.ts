@@ -31,8 +31,7 @@ describe('the files of a user', () => {
   };
   const notice = () => eventually('a notification', () => notices.shift());
 
-  before(async function () {
-    this.timeout(60_000);
+  before(async () => {
     api = await extension.activate();
     await api.start();
     const record = async (message: string, ...buttons: string[]) => {
