@@ -69,6 +69,8 @@ export class WindowLayout implements Disposable {
   /** The terminal that the user's panel showed. */
   private ownTerminal: vscode.Terminal | undefined;
   private splitsTerminals = false;
+  /** The graph was last shown without a lesson. The user may ask for it before their layout is back. */
+  private isGraphOwn = false;
   private readonly reading: ReadingMode;
   private readonly height: TerminalHeight;
   private step: StepLayout = noStep;
@@ -89,6 +91,7 @@ export class WindowLayout implements Disposable {
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(({ closed }) => closed.length > 0 && this.check()));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(() => this.followTabs()));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabGroups(() => this.followActiveGroup()));
+    this.disposables.add(tools.graph.onDidShow(() => (this.isGraphOwn = columnOfPanel('lesson') === undefined)));
     this.disposables.add(onDidResizeDocked((rows) => this.measureSoon(rows)));
     this.disposables.add(
       onDidShowDocked(({ wasHidden }) => {
@@ -341,7 +344,7 @@ export class WindowLayout implements Disposable {
     await this.reading.leave();
     this.height.forget();
     this.step = noStep;
-    if (own.graphColumn === undefined) await closeTabs('graph');
+    if (own.graphColumn === undefined && !this.isGraphOwn) await closeTabs('graph');
     await this.giveBarsBack(own);
     // With fewer groups than before, such as without the welcome page, the old layout would have an empty one.
     const filled = vscode.window.tabGroups.all.filter(({ tabs }) => tabs.length > 0).length;

@@ -13,6 +13,8 @@ import { GraphHost, type GraphTools } from './graph-host.ts';
 export interface GraphPanel extends Disposable {
   /** Opens or shows the panel. Selects an object if `ref` is given. */
   show(ref?: ObjectRef, preserveFocus?: boolean): void;
+  /** Fires each time that the panel is opened or brought to the front. */
+  readonly onDidShow: Listen<void>;
   /** Opens, shows or moves the panel so that it does not cover this column. The focus stays. */
   showBeside(column: vscode.ViewColumn | undefined): void;
   /** Opens, shows or moves the panel in this column. The focus stays. */
@@ -63,6 +65,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
   let lessonStartMs = 0;
   const points = new Emitter<GraphPoint>();
   const lifts = new Emitter<string>();
+  const shows = new Emitter<void>();
   const guided = () => ({ type: 'guided', isGuided: guides.size > 0 }) as const;
   /** An open lesson points at objects of the lab, which another cluster does not have. */
   const showsLab = () => tools.chosen.other === undefined;
@@ -78,6 +81,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
   const reveal = (column = columnOfPanel('graph') ?? vscode.ViewColumn.Beside, preserveFocus = false) => {
     if (host === undefined) adopt(createPanel(tools, 'graph', t('Cluster Graph'), column, preserveFocus));
     else host.panel.reveal(undefined, preserveFocus);
+    shows.fire();
   };
   const showBeside = (column: vscode.ViewColumn | undefined) => {
     // A panel that is moved becomes a preview, which the next file would replace.
@@ -89,6 +93,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
       reveal(undefined, preserveFocus);
       if (ref !== undefined) host?.postWhenReady({ type: 'select', ref });
     },
+    onDidShow: shows.event,
     showBeside,
     showIn(column) {
       if (host?.panel.viewColumn !== column) host?.panel.dispose();

@@ -1,6 +1,7 @@
 // @module-tag mocks-vscode
 import { expect, it, onTestFinished, vi } from 'vitest';
 import * as vscode from 'vscode';
+import { Emitter } from '../../../../../src/base/index.ts';
 import { ownLayoutKey } from '../../../../../src/editor/extension/course/layout/layout-key.ts';
 import { WindowLayout } from '../../../../../src/editor/extension/course/layout/window-layout.ts';
 import { createTerminal, dockTerminalsIn } from '../../../../../src/editor/extension/views/terminal/terminal-dock.ts';
@@ -20,10 +21,15 @@ interface Ending {
   readonly closed: readonly string[];
   /** `closed`: VS Code has reported the terminal's end. `lost`: its tab is gone without a report. */
   readonly terminal: 'open' | 'closed' | 'lost';
+  /** The user opens the graph before the layout is back. */
+  readonly opensGraph?: true;
 }
+
+const close = vi.fn(async () => true);
 
 /** Ends a lesson in a fake window. Returns what the user sees after each request to VS Code, without repeats. */
 async function endLesson(ending: Ending): Promise<readonly string[]> {
+  close.mockClear();
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   let focus: string = ending.focus;
@@ -69,7 +75,7 @@ async function endLesson(ending: Ending): Promise<readonly string[]> {
     tabGroups: {
       all: [{ viewColumn: 1, tabs: [] }, dock],
       activeTabGroup: ending.focus === 'terminal' ? dock : {},
-      close: async () => true,
+      close,
       onDidChangeTabs: listen,
       onDidChangeTabGroups: listen,
     },
@@ -87,7 +93,10 @@ async function endLesson(ending: Ending): Promise<readonly string[]> {
     look();
   };
   const workspaceState = { get: stored.get.bind(stored), update: stored.set.bind(stored) };
-  const layout = new WindowLayout({ context: { workspaceState }, terminal: { reopenInPanel } } as never);
+  const shows = new Emitter<void>();
+  const graph = { onDidShow: shows.event };
+  const layout = new WindowLayout({ context: { workspaceState }, terminal: { reopenInPanel }, graph } as never);
+  if (ending.opensGraph) shows.fire();
   const givenBack = layout.giveBackNow();
   await vi.runAllTimersAsync();
   await givenBack;
@@ -122,3 +131,11 @@ it.each(['closed', 'lost'] as const)(
     ]);
   },
 );
+
+it('closes the lesson’s graph, but not one that the user has opened since the lesson’s tab closed', async () => {
+  await endLesson({ focus: 'editor', closed: allBars, terminal: 'open' });
+  expect(close).toHaveBeenCalledOnce();
+
+  await endLesson({ focus: 'editor', closed: allBars, terminal: 'open', opensGraph: true });
+  expect(close).not.toHaveBeenCalled();
+});

@@ -39,7 +39,7 @@ it.each<[string, Partial<PracticeState>, boolean]>([
       exercises: { stored: async () => [lessonId] },
     },
     practiceStore: { get: () => practice },
-    graph: { guide() {} },
+    graph: { guide() {}, onDidShow: () => ({ dispose() {} }) },
   };
   const lessonPanel = createLessonPanel(parts as never, { nowMs: () => nowMs } as never);
   const panel = { dispose: vi.fn(), onDidDispose() {} };
