@@ -99,20 +99,22 @@ export async function openFile(page: Page, name: string, typed = name): Promise<
   await page.locator('.editor-group-container.active .tab.active', { hasText: name }).waitFor();
 }
 
-/** Opens a list with a key, types into it, and chooses the line. Tries again if the list loses the focus. */
+/** Opens a list with a key, types into it, and chooses the line. Opens it anew if it loses the focus or lacks the line. */
 async function pick(page: Page, key: string, text: string, line: string): Promise<void> {
   const timeout = 10_000 * waitFactor();
+  const input = page.locator('.quick-input-widget input').first();
   // A terminal that moves below a lesson changes the focus up to four times.
   for (let triesLeft = 4; ; triesLeft--) {
     await page.keyboard.press(key);
     try {
-      const input = page.locator('.quick-input-widget input').first();
       await input.fill(text, { timeout });
       // At first, the list shows what was used last. The line may be among them, but Enter would choose another one.
       await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: line }).waitFor({ timeout });
       return await pressEnterIn(input);
     } catch (error) {
       if (triesLeft === 0) throw error;
+      // An open palette keeps the commands that were enabled when it opened.
+      if (await input.isVisible()) await input.press('Escape');
     }
   }
 }
@@ -134,7 +136,7 @@ export function activeWebview(page: Page) {
   return page.frameLocator('iframe.webview.ready').frameLocator('iframe#active-frame');
 }
 
-/** Finds the visible webview that contains an element. Waits for it; rejects after limitMs. */
+/** Finds a webview that contains an element, also a hidden one. Waits for it; rejects after limitMs. */
 export async function webviewWith(page: Page, selector: string, limitMs = 60_000): Promise<Frame> {
   const deadline = Date.now() + limitMs * waitFactor();
   for (;;) {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeAllEditors, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
@@ -152,7 +152,7 @@ it('an engineer works on another cluster', async ({ walk }) => {
       assert.equal(await replicas(), 3);
     });
     await step('a guest who logs in with a plugin works in one namespace', async () => {
-      await runCommand(page, 'View: Close All Editors');
+      await closeAllEditors(page);
       await openFile(page, 'shop.yaml');
       await choose('team-shop');
       await row('no permission').waitFor();

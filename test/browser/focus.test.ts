@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { it } from '../support/window/fixture.ts';
@@ -66,7 +66,7 @@ async function besideWelcome(page: Page, step: Step): Promise<void> {
     await expectLayout(page, inFront, ['Untitled-1', inKorean('Cluster Graph')]);
     await picture('focus-2-new-manifest');
   });
-  await closeAll(page);
+  await closeAllEditors(page);
 }
 
 async function inLesson(page: Page, step: Step): Promise<void> {
@@ -120,7 +120,7 @@ async function inLesson(page: Page, step: Step): Promise<void> {
     await open();
     await terminal.shows(/heal-and-scale \$$/);
     await terminal.focus();
-    await closeAll(page);
+    await closeAllEditors(page);
     await expectLayout(page, ({ bars }) => bars, ['sidebar', 'panel', 'auxiliarybar']);
     await terminal.shows(/^Drydock [\s\S]*\nwork \$$/);
     assert.equal(await page.locator('.terminal-wrapper').count(), 1);
@@ -131,14 +131,9 @@ async function inLesson(page: Page, step: Step): Promise<void> {
     await expectLayout(page, ({ bars }) => bars, ['sidebar', 'auxiliarybar']);
     await open();
     await terminal.shows(/heal-and-scale \$$/);
-    await closeAll(page);
+    await closeAllEditors(page);
     await page.locator('.statusbar-item', { hasText: `${inKorean('My lab')} · ` }).waitFor();
     await expectLayout(page, ({ bars }) => bars, ['sidebar', 'auxiliarybar']);
     assert.equal(await page.locator('.terminal-wrapper').count(), 0);
   });
-}
-
-async function closeAll(page: Page): Promise<void> {
-  await runCommand(page, 'View: Close All Editors');
-  await page.locator('.tab').first().waitFor({ state: 'detached' });
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeAllEditors, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { readLessons, readPracticeCatalog } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
@@ -256,8 +256,7 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
   };
   await step('a teacher sees who is stuck where, and which files are no exports', async () => {
     // In a map that is open already, the command could turn the page back after the first click.
-    await runCommand(page, 'View: Close All Editors');
-    await page.locator('.tab').first().waitFor({ state: 'detached' });
+    await closeAllEditors(page);
     const map = await openPractice(page);
     await press(map, 'What I have done');
     await press(map, 'Export…');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import path from 'node:path';
-import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeAllEditors, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean as t } from '../support/window/korean.ts';
@@ -85,7 +85,7 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
     await welcome.getByText('hello-app.yaml').click();
     await lens(t('Apply')).click();
     await page.locator('.statusbar-item', { hasText: 'deployment.apps/hello' }).waitFor();
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
   });
   await step('YAML help and the preview work', async () => {
     await openFile(page, 'wrong.yaml');
@@ -93,7 +93,7 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
     await openFile(page, 'own.yaml');
     await runCommand(page, 'Drydock: Preview This File as a Picture');
     await webviewWith(page, '.ob-box:has-text("own")');
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
   });
   await step(
     'Apply, Diff, Delete, a restore, an import and a new lesson get the same sentence and button',
@@ -132,7 +132,7 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
   });
   await step('a fix neither changes nor applies the folder’s file', async () => {
     await run('kubectl run typo --image=ngnix');
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await runCommand(page, 'Drydock: Open Graph');
     const graph = await webviewWith(page, '.problems');
     await graph.locator('.problems').click();
@@ -175,7 +175,7 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
     await picture('34-trusted');
   });
   await step('and its manifests are applied', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await page.locator('.statusbar-item', { hasText: t('My lab') }).waitFor();
     await openFile(page, 'own.yaml');
     await lens(t('Apply')).click();

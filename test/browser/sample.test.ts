@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import path from 'node:path';
-import { activeWebview, closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import {
+  activeWebview,
+  closeAllEditors,
+  closeTab,
+  closeWelcome,
+  openFile,
+  runCommand,
+  webviewWith,
+} from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { it } from '../support/window/fixture.ts';
 import { startOver } from '../support/window/start-over.ts';
@@ -118,7 +126,7 @@ async function useSample({ page, step, workspace }: UserWindow): Promise<void> {
     await graph.locator('.past').waitFor({ state: 'hidden' });
   });
   await step('a lesson asks first, and says what is missing before the next step', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await row('Pods: your first app').dblclick();
     const lesson = await webviewWith(page, '.bar');
     await lesson.locator('h1', { hasText: 'IP respond?' }).waitFor();
@@ -177,16 +185,16 @@ async function useSample({ page, step, workspace }: UserWindow): Promise<void> {
     await row('Pods: your first app').waitFor(); // the side bar is back
   });
   await step('lesson and graph stand side by side, and the graph shows where traffic goes', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await openFile(page, 'kubia-rc.yaml'); // a Service without pods would count as a problem
     await partsOf(page).lens('Apply').click();
     await page.locator('.codelens-decoration', { hasText: /(\d)\/\1 ready/ }).waitFor();
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await openFile(page, 'kubia-service.yaml');
     await page.locator('.codelens-decoration', { hasText: 'not in the cluster' }).waitFor(); // only the lesson's lab has it
     await page.locator('.codelens-decoration a', { hasText: 'Apply' }).first().click();
     await page.locator('.codelens-decoration', { hasText: 'ClusterIP' }).waitFor();
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await row('Pods: your first app').dblclick();
     await webviewWith(page, '.checks');
     await webviewWith(page, '.rail');

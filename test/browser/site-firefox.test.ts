@@ -12,7 +12,7 @@ import {
   openTab,
   startFirstApp,
 } from '../support/site/first-visit.ts';
-import { createVisitor, startSite, untilEditor } from '../support/site/site-tab.ts';
+import { createVisitor, logFileRace, startSite, untilEditor } from '../support/site/site-tab.ts';
 import { it } from '../support/window/fixture.ts';
 import { screens } from '../support/window/walk.ts';
 
@@ -24,6 +24,12 @@ const screenshotStyleHash = hash('sha256', 'body {}', 'base64');
  * event `unhandledrejection` as handled, but Firefox's driver reports it all the same.
  */
 const cancellation = /^uncaught: Canceled: Canceled\b/;
+
+/** Firefox's driver reports an error that is logged only as the word `Error`. */
+const spellOutErrors = `{
+  const { error } = console;
+  console.error = (...parts) => error(...parts.map((part) => (part?.stack ? part.message + ' ' + part.stack : part)));
+}`;
 
 const inFirefox = it.extend<{ browser: Browser }>({
   async browser({ scratch, skip }, use) {
@@ -39,6 +45,7 @@ const inFirefox = it.extend<{ browser: Browser }>({
 inFirefox('a learner takes the first minute and a lesson in Firefox', async ({ browser, scratch, steps: { step } }) => {
   const site = await startSite(scratch);
   const { context, problems, files } = await createVisitor(browser, site, { locale: 'ko-KR' });
+  await context.addInitScript(spellOutErrors);
   const page = await context.newPage();
 
   await step('the welcome page’s button starts an app', async () => {
@@ -78,19 +85,15 @@ inFirefox('a learner takes the first minute and a lesson in Firefox', async ({ b
   });
   await step('no request has left the site or failed, and nothing has thrown', async () => {
     assert.ok(files.has('index.html'), 'the driver reports requests');
-    const unknown = problems.filter((text) => !text.includes(screenshotStyleHash) && !cancellation.test(text));
-    assert.deepEqual(withoutLogFileRace(unknown), []);
+    const isKnown = (text: string) =>
+      text.includes(screenshotStyleHash) || cancellation.test(text) || logFileRace.test(text);
+    assert.deepEqual(
+      problems.filter((text) => !isKnown(text)),
+      [],
+    );
   });
 });
 
 /** To hide the caret, Playwright would add a style, which the page's policy refuses in Firefox. */
 const picture = (page: Page, name: string) =>
   page.screenshot({ path: path.join(screens, `${name}.png`), caret: 'initial' });
-
-/** VS Code sometimes creates a file of its own log twice. Firefox reports that as uncaught, after a line without its text. */
-function withoutLogFileRace(problems: readonly string[]): string[] {
-  const isRace = (problem = '') => problem.includes("Unable to create file 'vscode-log:");
-  return problems.filter(
-    (problem, index) => !isRace(problem) && !(/ERR.*Error$/.test(problem) && isRace(problems[index + 1])),
-  );
-}

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { inKorean as t } from '../../support/window/korean.ts';
 import { partsOf, type Step } from '../../support/window/walk.ts';
 
@@ -62,7 +62,7 @@ export async function linkSteps(page: Page, step: Step): Promise<void> {
     );
   };
   await step('one key applies all manifests of a file, and their links fit beside the graph', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await openFile(page, 'three.yaml');
     await runCommand(page, 'Drydock: Open Graph');
     await webviewWith(page, '.grid');

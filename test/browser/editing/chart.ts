@@ -15,7 +15,7 @@ export async function editChart({ page, step, scratch, workspace }: UserWindow):
   const line = (text: string | RegExp) => page.locator('.view-line', { hasText: text }).first();
   await step('the output of a template is shown beside it, and follows the values on the disk', async () => {
     await openFile(page, 'deployment.yaml');
-    // The palette lists its commands when it opens, and this one only for a YAML file that has the focus.
+    // The palette lists this command only for a YAML file that has the focus.
     await page.locator('.monaco-editor.focused[data-uri$="deployment.yaml"] .view-line').first().waitFor();
     await showRendered();
     await line('image: nginx:1.29').waitFor();

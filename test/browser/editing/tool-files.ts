@@ -50,7 +50,8 @@ export async function typeToolFiles({ page, step, read }: UserWindow): Promise<v
     }
     await suggestion.waitFor();
     await keyboard.press('Escape');
-    assert.ok((await typeText(page, text, 'Enter')).accepted > 0, 'no suggestion came while typing');
+    const { accepted } = await typeText(page, text, 'Enter', text.slice(0, text.indexOf(':')));
+    assert.ok(accepted > 0, 'no suggestion came while typing');
     await keyboard.press('ControlOrMeta+S');
     await page.locator('.tab.active.dirty').waitFor({ state: 'detached' });
     assert.equal(read(`typed-shop/${name}`), text);

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { root } from '../../../scripts/root.ts';
 import { inKorean } from '../../support/window/korean.ts';
 import { pressNext, takeLesson } from '../../support/window/take-lesson.ts';
@@ -53,7 +53,7 @@ export async function backUpAndRestore({ page, step, code, workspace }: UserWind
     await graph.locator('.summary', { hasText: '3개 중' }).waitFor({ state: 'detached' });
   });
   await step('the cluster is saved to a file, and restored from it in the explorer', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await page.locator('.statusbar-item', { hasText: inKorean('My lab') }).waitFor();
     await page.locator('.part.sidebar').waitFor(); // the user's layout is back
     await runCommand(page, 'Notifications: Clear All Notifications');

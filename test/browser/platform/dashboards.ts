@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
-import { openFile, runCommand, systemKeys, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, openFile, runCommand, systemKeys, webviewWith } from '../../../scripts/browser.ts';
 import { setSpeed } from '../../../src/editor/extension/cluster/break/break-choices.ts';
 import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
@@ -118,7 +118,7 @@ async function watchBuiltIn({ page, step, code }: UserWindow): Promise<void> {
 async function watchOwn({ page, step, workspace }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   await step('a file of the workspace opens beside its text, and follows it', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await openFile(page, 'mine.json');
     await runCommand(page, 'Drydock: Open Dashboard');
     const board = await webviewWith(page, '.unknown-panel');

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { root } from '../../../scripts/root.ts';
 import { goOn, openLesson } from '../../support/window/take-lesson.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
@@ -66,7 +66,7 @@ export async function deployFromGit({ page, step, workspace: folder }: UserWindo
     await row('OutOfSync · Healthy').waitFor();
   });
   await step("the lesson's terminal opens in a repository that needs no settings", async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await runCommand(page, 'Drydock: Open Graph'); // as the only editor, it has to make room
     const lesson = await openLesson(page, 'GitOps: deploying with Argo CD');
     await lesson.locator('.option').first().click();

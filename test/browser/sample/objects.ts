@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { stringify } from 'yaml';
-import { closeTab, openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, closeTab, openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { webApp } from '../../editor/graph/objects/scenes.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { applyInExplorer, partsOf, type Step } from '../../support/window/walk.ts';
@@ -61,7 +61,7 @@ async function liveSteps(page: Page, folder: string, step: Step): Promise<void> 
   let graph: Frame;
   const boxes = (kind: string) => graph.locator(`[data-key^="${kind}/default/"]`);
   await step('the view Objects says why the Service reaches no pod, and mends it', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await runCommand(page, 'Drydock: Open Graph');
     graph = await webviewWith(page, '[data-view=objects]');
     await graph.locator('[data-view=objects]').click();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { partsOf, type Step } from '../../support/window/walk.ts';
 
 const broken = `# my first shop
@@ -71,7 +71,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     }
   };
   await step('the line above a manifest says why it does not work', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await page.locator('.pane-header', { hasText: 'Lessons' }).click(); // makes room for the tree
     await openFile(page, 'shop.yaml');
     await lens('not in the cluster').waitFor();
@@ -133,7 +133,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     assert.equal(readFileSync(path.join(workspace, 'web.yaml'), 'utf8'), refused.replace('wep', 'web'));
   });
   await step('one click mends each in the file, and keeps its comments', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await openFile(page, 'shop.yaml');
     await lens('Change to nginx').click();
     await lens('2/2 ready').waitFor();

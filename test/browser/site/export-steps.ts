@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import type { Frame, Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { readCourse, readLessonAt } from '../../../scripts/lesson/course.ts';
 import { root } from '../../../scripts/root.ts';
 import { formatProgressFile, noProgress } from '../../../src/editor/lessons/index.ts';
@@ -175,7 +175,7 @@ async function passDesktopLesson(page: Page, scratch: string): Promise<void> {
 
 /** Closes the panels first, because an update of the state would replace the damage. */
 async function damageStateAndReload(page: Page): Promise<void> {
-  await runCommand(page, 'View: Close All Editors');
+  await closeAllEditors(page);
   await page.locator('.statusbar-item', { hasText: 'My lab · 3 nodes' }).waitFor();
   await openFile(page, 'state.json', stateFile);
   await appendLine(page, 'no JSON');

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { runCommand } from '../../../scripts/browser.ts';
 import { storageName } from '../../../src/editor/web/page/page-commands.ts';
 import { startOwnChromium } from '../../support/site/own-chromium.ts';
 import { appendLine, runInTerminal, saveFile, type Site } from '../../support/site/site-tab.ts';
@@ -79,6 +80,7 @@ export async function killAfterWrites(site: Site, profile: string, step: Step, r
     recorder.watch(page.context());
     await step(`the site starts with ${written.length} writes of each kind`, async () => {
       await visitWithTerminal(page, site.url);
+      await dropRestoredText(page);
       for (const { name, list } of kinds) {
         const found = await outputOf(page, `${list} 2>&1 | grep -o 'kept-[0-9]*' | cut -d- -f2 | sort -n`);
         assert.deepEqual({ name, found }, { name, found: written.join(' ') });
@@ -97,6 +99,15 @@ export async function killAfterWrites(site: Site, profile: string, step: Step, r
       written.push(...numbers);
     });
   }
+}
+
+/** VS Code deletes its backup of a saved text a moment late, so after a kill it may restore the text as unsaved. */
+async function dropRestoredText(page: Page): Promise<void> {
+  await page.locator('.editor-instance .view-line', { hasText: /\S/ }).first().waitFor();
+  const unsaved = page.locator('.tab.dirty');
+  if ((await unsaved.count()) === 0) return;
+  await runCommand(page, 'File: Revert File');
+  await unsaved.waitFor({ state: 'detached' });
 }
 
 let commandCount = 0;

@@ -12,7 +12,8 @@ spec:
         - -e
         - |
           let entry = '';
-          const script = 'fetch("/host").then((r) => r.text()).then((host) => (document.title = host))';
+          // A page that is left at once aborts its request.
+          const script = 'fetch("/host").then((r) => r.text()).then((host) => (document.title = host), () => {})';
           require('http').createServer((request, response) => {
             const send = (type, body) => response.writeHead(200, { 'content-type': type }).end(body);
             if (request.url === '/app.js') return send('text/javascript', script);

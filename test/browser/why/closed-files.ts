@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { applyInExplorer } from '../../support/window/walk.ts';
 import { prefixIngress, requestSteps } from './request.ts';
@@ -34,7 +34,7 @@ export async function fixClosedFile({ page, step, read }: UserWindow): Promise<v
     await applyInExplorer(page, 'pod.yaml');
     await page.locator('.statusbar-item', { hasText: 'pod/shop' }).waitFor();
     await applyInExplorer(page, 'alone.yaml');
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await runCommand(page, 'Drydock: Open Graph');
     const graph = await webviewWith(page, '.problems');
     await graph.locator('.problems').click();

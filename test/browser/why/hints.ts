@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';
 import { copyReport, revealInReport } from '../../support/window/copy-report.ts';
 import { inKorean as t } from '../../support/window/korean.ts';
@@ -126,7 +126,7 @@ export async function getHints({ page, step }: UserWindow): Promise<void> {
     assert.match(report, /Mango/);
     assert.doesNotMatch(report, /quokka/);
     await page.setViewportSize({ width: 1366, height: 768 });
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
   });
   await step('after the last hint, the report has the step and its unmet checks, but no hint', async () => {
     const lesson = await readLessonAt('first-app', 'ko');

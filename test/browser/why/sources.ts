@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { vi } from 'vitest';
-import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { inKorean as t } from '../../support/window/korean.ts';
 import { terminalOf } from '../../support/window/terminal-parts.ts';
 import { type UserWindow, writeFiles } from '../../support/window/user-window.ts';
@@ -48,7 +48,7 @@ export async function fixSources({ page, step, workspace, read }: UserWindow): P
   };
   /** Presses the fix of the only problem, once its card names this place. */
   const fix = async (place: string, title: string, name: string): Promise<void> => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await runCommand(page, 'Drydock: Open Graph');
     const graph = await webviewWith(page, '.problems');
     await graph.locator('.problems').click();

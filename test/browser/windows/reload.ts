@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { drydockKey, untilStored } from '../../support/window/stored-state.ts';
 import { openLesson } from '../../support/window/take-lesson.ts';
 import { terminalOf } from '../../support/window/terminal-parts.ts';
@@ -11,7 +11,7 @@ import { sampleOf } from '../../long/sample.ts';
 export async function reloadViews({ page, step, lab }: UserWindow): Promise<void> {
   const { picture, row } = partsOf(page);
   const comesBack = async (open: () => Promise<unknown>, isShown: () => Promise<unknown>) => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await open();
     await isShown();
     await page.locator('.activitybar [aria-label^="Search"]').first().click();

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { closeAllEditors, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { inKorean } from '../../support/window/korean.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { partsOf } from '../../support/window/walk.ts';
@@ -52,7 +52,7 @@ export async function actOnWorkloads(window: UserWindow): Promise<void> {
     await until('kubectl get deployment/api -o wide').toContain('nginx:1.26');
   });
   await step('a Job runs again from its menu in the tree', async () => {
-    await runCommand(page, 'View: Close All Editors');
+    await closeAllEditors(page);
     await run('kubectl delete deployment api');
     await run('kubectl create job once --image=busybox -- true');
     await run('kubectl wait job/once --for=condition=Complete');

@@ -36,7 +36,7 @@ export const koreanLaptop: BrowserContextOptions = {
 const reloadNotes = /Long running operations during shutdown|multiple 'beforeunload' confirmation panels/;
 
 /** VS Code sometimes creates a file of its own log twice. */
-const logFileRace = /Unable to create file 'vscode-log:/;
+export const logFileRace = /Unable to create file 'vscode-log:/;
 
 /** Puts the site into a test's folder, where the test may change it, and serves it until the test ends. */
 export async function startSite(scratch: string): Promise<Site> {

@@ -9,12 +9,20 @@ export type Habit = 'nonstop' | 'fast' | 'pausing' | 'Enter' | 'Tab';
 const suggestionsMs = 350;
 const indentOf = (line: string) => line.length - line.trimStart().length;
 
-/** Types a text key by key. It types no indentation that Enter should give, and goes left with Backspace. */
-export async function typeText(page: Page, text: string, habit: Habit): Promise<{ accepted: number }> {
+/**
+ * Types a text key by key. It types no indentation that Enter should give, and goes left with Backspace. A habit that
+ * accepts suggestions waits for the one of `awaitedKey`, so that even a slow machine accepts something.
+ */
+export async function typeText(
+  page: Page,
+  text: string,
+  habit: Habit,
+  awaitedKey = 'metadata',
+): Promise<{ accepted: number }> {
   const { keyboard } = page;
   const result = { accepted: 0 };
   const accepts = async (word: string, colon = '') => {
-    const isAccepted = await typeWord(page, word, habit, colon);
+    const isAccepted = await typeWord(page, word, habit, colon, word === awaitedKey);
     result.accepted += Number(isAccepted);
     return isAccepted;
   };
@@ -49,7 +57,7 @@ export async function typeText(page: Page, text: string, habit: Habit): Promise<
 }
 
 /** Types all but the last letter, and accepts the suggestion if it is the word. Otherwise it types the rest. */
-async function typeWord(page: Page, word: string, habit: Habit, colon: string): Promise<boolean> {
+async function typeWord(page: Page, word: string, habit: Habit, colon: string, isAwaited: boolean): Promise<boolean> {
   await page.keyboard.type(word.slice(0, -1));
   if ((habit === 'Enter' || habit === 'Tab') && /^[\w./-]{3,}$/.test(word)) {
     const kinds = colon ? ['property'] : ['class', 'enum-member', ...(habit === 'Tab' ? ['reference', 'text'] : [])];
@@ -57,8 +65,7 @@ async function typeWord(page: Page, word: string, habit: Habit, colon: string): 
       .locator('.suggest-widget.visible .monaco-list-row.focused')
       .filter({ has: page.locator(kinds.map((kind) => `.codicon-symbol-${kind}`).join()) })
       .locator('.label-name', { hasText: new RegExp(`^${word}$`) });
-    if (word === 'metadata') {
-      // It is always suggested, so even a slow machine accepts something.
+    if (isAwaited) {
       for (const key of ['Escape', 'Control+Space']) await page.keyboard.press(key);
       await row.waitFor();
     }

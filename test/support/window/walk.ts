@@ -154,8 +154,18 @@ export async function applyInExplorer(page: Page, name: string): Promise<void> {
 
 /** Chooses an item of the right-click menu of a line. */
 export async function chooseInMenu(page: Page, line: Locator, item: string): Promise<void> {
-  await line.click({ button: 'right' });
-  await page.locator('.monaco-menu .action-item', { hasText: item }).hover();
+  const menu = page.locator('.monaco-menu').first();
+  const entry = menu.locator('.action-item', { hasText: item });
+  // A view that has just opened takes the focus when its rows have come, and that closes a menu.
+  for (let triesLeft = 3; ; triesLeft--) {
+    await line.click({ button: 'right' });
+    try {
+      await entry.hover({ timeout: (waitMsMax / 4) * waitFactor() });
+      break;
+    } catch (error) {
+      if (triesLeft === 0 || (await menu.isVisible())) throw error;
+    }
+  }
   await page.keyboard.press('Enter'); // a menu ignores clicks in its first moments
 }
 
