@@ -6,7 +6,7 @@ import type { Window } from '../typing-window.ts';
 
 /**
  * Keys are typed, but `<Key>` is pressed. `…word` waits for a suggestion, `@3` for a column, `=` for the extension host,
- * and `>` for Drydock's formatter.
+ * and `>` until a save formats.
  */
 type Case = readonly [name: string, before: string, keys: readonly string[], after: string];
 
@@ -15,7 +15,7 @@ const ports = `spec:\n  ports:\n    - port: 1\n      protocol: \n---\n${head}spe
 const twoCursors = ['<Home>', '<ControlOrMeta+Shift+L>', '<End>'];
 
 export const everywhere: readonly Case[] = [
-  ['the other formatter runs at the first save', "metadata:\n  name: 'a", ["'"], 'metadata:\n  name: "a"'],
+  ['the other formatter runs at the first save', "metadata:\n  name: 'a", ["'", '>'], 'metadata:\n  name: "a"'],
   ['the other formatter runs at the next save', "metadata:\n  name: 'b", ["'"], 'metadata:\n  name: "b"'],
   ['Enter leaves no spaces on a blank line', 'spec:', ['\n\n#'], 'spec:\n\n  #'],
   ['Enter before a key does not indent it', 'spec:', ['<Home>', '\n'], '\nspec:\n'],
@@ -73,7 +73,8 @@ async function play(window: Window, key: string): Promise<void> {
   const { page } = window;
   const waitFor = (selector: string, hasText: string | RegExp) => page.locator(selector, { hasText }).first().waitFor();
   if (key === '=') return roundTrip(window);
-  // The breadcrumbs show the outline, which Drydock registers together with its formatter.
+  // The breadcrumbs show the outline, which Drydock registers together with its formatter. VS Code starts its own
+  // parts in idle time, those for saving before those for outlines.
   if (key === '>') return page.locator('.breadcrumbs-control .monaco-breadcrumb-item').nth(1).waitFor();
   if (key.startsWith('<')) return page.keyboard.press(key.slice(1, -1));
   if (key.startsWith('…'))
