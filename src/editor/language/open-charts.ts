@@ -57,6 +57,11 @@ export class OpenCharts {
     return mayBeOfChart(uri) && (await this.around.ask(uri).catch((): ChartResult => ({}))).chart !== undefined;
   }
 
+  /** Resolves when an open file's chart is known. Before that, the file has no suggestions, hovers or definitions. */
+  async untilRead(uri: string): Promise<void> {
+    if (this.members.has(uri) && this.members.get(uri) === undefined) await this.read(uri);
+  }
+
   /** Call it when a file is opened, and when files on the disk have changed. */
   async read(uri: string): Promise<void> {
     if (!mayBeOfChart(uri)) return;

@@ -365,6 +365,7 @@ connection.onDefinition(async ({ textDocument: { uri }, position }) => {
     const start = { line: place.line - 1, character: place.column - 1 };
     return { uri: localUriOf(place.file), range: { start, end: start } };
   }
+  await charts.untilRead(uri);
   const inChart = charts.definition(uri, textOf(uri).offsetAt(position));
   if (inChart === undefined) return toLocations(workspace.definitions(uri, textOf(uri).offsetAt(position)));
   return { uri: inChart.uri, range: createTextFile(inChart.text).rangeAt(inChart.range) };
@@ -390,7 +391,8 @@ const toLocations = (places: ReturnType<LanguageWorkspace['definitions']> = []) 
 
 connection.onCompletion(async ({ textDocument: { uri }, position, context }): Promise<CompletionItem[]> => {
   const file = files.get(uri);
-  if (file === undefined) return [];
+  await charts.untilRead(uri);
+  if (file === undefined || file !== files.get(uri)) return []; // the user has typed on
   const offset = file.offsetAt(position);
   const isForTemplate = templateTriggers.includes(context?.triggerCharacter ?? '');
   if (isForTemplate && !charts.has(uri)) return [];
@@ -417,6 +419,7 @@ connection.onCompletionResolve(async (item) => {
 });
 
 connection.onHover(async ({ textDocument: { uri }, position }) => {
+  await charts.untilRead(uri);
   const file = files.get(uri);
   if (file === undefined) return null;
   const [hover, origin] = await Promise.all([

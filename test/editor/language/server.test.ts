@@ -5,7 +5,8 @@ import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { type CodeAction, createMessageConnection, type PublishDiagnosticsParams } from 'vscode-languageserver/node';
 import { root } from '../../../scripts/root.ts';
-import { type FileParams, questions } from '../../../src/editor/language/index.ts';
+import { createDeferred } from '../../../src/base/index.ts';
+import { type FileParams, questions, requests } from '../../../src/editor/language/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { autoscaler, deployment } from './project.ts';
 
@@ -85,3 +86,26 @@ it('marks a chart’s mistake once, where it was made, and leads from a live fie
     range: { start: { line: 1, character: 6 } },
   });
 }, 60_000);
+
+it('answers questions about a template that were asked while its chart was being read', async () => {
+  const uri = 'file:///web/templates/web.yaml';
+  const text = 'name: {{ .Values.name }}\n';
+  const files = { 'Chart.yaml': btoa('name: web\n'), 'values.yaml': btoa('# Its title.\nname: web\n') };
+  const disk = createDeferred<void>();
+  const client = await startServer(async (method) => {
+    if (method !== questions.chart) return { texts: {}, root: '/web' };
+    await disk.promise;
+    return { chart: { folder: 'file:///web', file: 'templates/web.yaml', files } };
+  });
+  await client.sendNotification('textDocument/didOpen', { textDocument: { uri, text } });
+
+  const at = { textDocument: { uri }, position: { line: 0, character: 19 } };
+  const answers = ['completion', 'hover', 'definition'].map((name) => client.sendRequest(`textDocument/${name}`, at));
+  await client.sendRequest(requests.stringify, { object: {} }); // the server takes requests in order
+  disk.resolve();
+
+  const [completion, hover, definition] = await Promise.all(answers);
+  expect(completion).toMatchObject([{ label: 'name' }]);
+  expect(JSON.stringify(hover)).toContain('Its title.');
+  expect(definition).toMatchObject({ uri: 'file:///web/values.yaml' });
+});
