@@ -47,18 +47,23 @@ export class RedisSession {
     const { connection } = this;
     // Redis holds a whole answer before it sends any of it.
     let heldBytes = connection?.unreadBytes ?? 0;
+    const limit = this.readBufferLimit();
     yield* writeReply(reply, this.protocol, (part) => {
       heldBytes += part.length;
-      if (this.isOverLimit(heldBytes)) connection?.close();
+      if (this.isOverLimit(heldBytes, limit)) connection?.close();
       connection?.write(part);
       return connection?.isClosed === false;
     });
     yield;
   }
 
-  private isOverLimit(unreadBytes: number): boolean {
+  /** The hard limit in bytes, the soft one, and the seconds for which a client may be over that. */
+  private readBufferLimit(): readonly number[] {
     const limits = this.server.settings.get('client-output-buffer-limit').split(' ');
-    const [hardBytes, softBytes, seconds = 0] = limits.slice(limits.indexOf(this.kind) + 1).map(Number);
+    return limits.slice(limits.indexOf(this.kind) + 1).map(Number);
+  }
+
+  private isOverLimit(unreadBytes: number, [hardBytes, softBytes, seconds = 0]: readonly number[]): boolean {
     if (unreadBytes >= (hardBytes || Infinity)) return true;
     if (unreadBytes < (softBytes || Infinity)) {
       this.overSoftLimitAtMs = undefined;
