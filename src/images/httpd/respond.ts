@@ -10,6 +10,7 @@ import { findProxyUrl, proxy } from './proxy.ts';
 import { applyRules, findRedirect } from './rewrite.ts';
 import { enterSections } from './sections.ts';
 import { serveFile } from './serve-file.ts';
+import { pickHost } from './virtual-hosts.ts';
 import {
   applying,
   fail,
@@ -27,12 +28,16 @@ type Answer = Exclude<Outcome, { goTo: string }>;
 /** Apache's defaults of LimitInternalRecursion and MaxRanges. */
 const redirectsMax = 10;
 const rangesMax = 200;
+/** Its defaults for a line of a request's head, and for the number of headers. */
+const lineBytesMax = 8190;
+const fieldsMax = 100;
 
 /** Where Apache's words for a status are not nginx's. */
 const ownTexts: Readonly<Record<string, string>> = {
   405: 'Method Not Allowed',
   410: 'Gone',
   412: 'Precondition Failed',
+  414: 'Request-URI Too Long',
   416: 'Requested Range Not Satisfiable',
   503: 'Service Unavailable',
 };
@@ -43,7 +48,7 @@ const explanations: Readonly<Record<string, string>> = {
 
 /** Takes a request through Apache's phases: translation, sections, access, rewrites, content, error page, headers. */
 export async function respond(visit: Visit): Promise<HttpResponse> {
-  const answer = refusal(visit) ?? (await follow(visit));
+  const answer = refuseLargeHead(visit) ?? refusal(visit) ?? (await follow(visit));
   const nowMs = visit.process.system.nowMs();
   const selected =
     'response' in answer ? selectPart(visit, withExpiry(answer.response, applying(visit), nowMs)) : answer;
@@ -54,6 +59,18 @@ export async function respond(visit: Visit): Promise<HttpResponse> {
   const always = edits.filter(({ args }) => /^always$/i.test(args[0] ?? ''));
   const others = 'response' in page ? edits.filter((edit) => !always.includes(edit)) : [];
   return { ...response, headers: [...editHeaders([], always), ...editHeaders(response.headers ?? [], others)] };
+}
+
+/** Apache reads the head before it knows the host's name, so the limits are those of the port's first host. */
+function refuseLargeHead({ config, port, request: { head } }: Visit): Failure | undefined {
+  const directives = [...config.directives, ...(pickHost(config, port, '')?.directives ?? [])];
+  const limitOf = (name: string, usual: number): number => Number(setting(directives, name) ?? usual);
+  const isTooLong = (line: string, name: string): boolean => line.length > limitOf(name, lineBytesMax) + 1;
+
+  if (isTooLong(head.startLine, 'limitrequestline')) return { status: 414 };
+  const hasTooMany = head.rawLines.length > (limitOf('limitrequestfields', fieldsMax) || Number.POSITIVE_INFINITY);
+  const longest = head.rawLines.reduce((one, other) => (other.length > one.length ? other : one), '');
+  return hasTooMany || isTooLong(longest, 'limitrequestfieldsize') ? { status: 400 } : undefined;
 }
 
 function refusal({ request, host, server }: Visit): Failure | undefined {

@@ -1,6 +1,7 @@
 // Which of Apache's directives the lab follows, and which it may ignore. It refuses all others.
 import { words } from '../../linux/lib/index.ts';
 import { readLifetime } from './expires.ts';
+import { readTlsVersions } from './tls-versions.ts';
 
 /** How a directive that works is written. */
 export interface Form {
@@ -17,7 +18,8 @@ const working: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   server: {
     1: `listen serverroot pidfile user group define undefine typesconfig servertokens documentroot
       servername serveralias accessfilename allowencodedslashes proxyrequests proxytimeout sslengine sslcertificatefile
-      sslcertificatekeyfile <virtualhost <directory <directorymatch <location <locationmatch <proxy`,
+      sslcertificatekeyfile sslprotocol limitrequestfields limitrequestfieldsize limitrequestline
+      <virtualhost <directory <directorymatch <location <locationmatch <proxy`,
     2: 'loadmodule alias scriptalias',
   },
   section: { 1: 'allowoverride' },
@@ -51,8 +53,8 @@ export function formOf(name: string): Form | undefined {
 const tuning = new Set(
   words(`acceptfilter asyncrequestworkerfactor browsermatch browsermatchnocase bufferedlogs coredumpdirectory customlog
   defaultruntimedir defaulttype enablemmap enablesendfile errorlog errorlogformat extendedstatus flushmaxpipelined
-  flushmaxthreshold globallog gracefulshutdowntimeout hostnamelookups keepalive keepalivetimeout limitrequestfields
-  limitrequestfieldsize limitrequestline listenbacklog listencoresbucketsratio listentcpdeferaccept logformat loglevel
+  flushmaxthreshold globallog gracefulshutdowntimeout hostnamelookups keepalive keepalivetimeout
+  listenbacklog listencoresbucketsratio listentcpdeferaccept logformat loglevel
   maxclients maxconnectionsperchild maxkeepaliverequests maxmemfree maxrequestsperchild maxrequestworkers maxspareservers
   maxsparethreads minspareservers minsparethreads mutex namevirtualhost passenv protocols protocolshonororder
   readbuffersize receivebuffersize requestreadtimeout scoreboardfile sendbuffersize serveradmin serverlimit
@@ -60,7 +62,7 @@ const tuning = new Set(
   traceenable transferlog unsetenv addalt addaltbyencoding addaltbytype adddescription addicon addiconbyencoding
   addiconbytype defaulticon indexoptions indexorderdefault deflatebuffersize deflatecompressionlevel deflatefilternote
   deflatememlevel deflatewindowsize proxyiobuffersize proxyreceivebuffersize proxyvia sslcertificatechainfile
-  sslciphersuite sslcompression sslhonorcipherorder ssloptions sslpassphrasedialog sslprotocol sslproxyciphersuite sslproxyengine
+  sslciphersuite sslcompression sslhonorcipherorder ssloptions sslpassphrasedialog sslproxyciphersuite sslproxyengine
   sslproxyprotocol sslrandomseed sslsessioncache sslsessioncachetimeout sslsessiontickets sslstaplingcache sslusestapling`),
 );
 
@@ -104,6 +106,7 @@ const workingArguments = new Map([
 /** False if a directive that works has arguments that the lab can't follow. */
 export function worksWith(name: string, args: readonly string[]): boolean {
   if (name === 'expiresbytype' || name === 'expiresdefault') return readLifetime(args.at(-1) ?? '') !== undefined;
+  if (name === 'sslprotocol') return readTlsVersions(args).length > 0;
   const hasCondition = name.endsWith('header') && args.some((arg) => /^(?:env|expr)=/i.test(arg));
   return !hasCondition && workingArguments.get(name)?.test(args.join(' ')) !== false;
 }

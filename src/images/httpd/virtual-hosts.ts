@@ -3,6 +3,7 @@ import type { TlsSide } from '../../platform/index.ts';
 import { type Process, resolvePath, unlessFileError } from '../../linux/kernel/index.ts';
 import { StartFailure } from '../../linux/lib/index.ts';
 import { type Directive, isOn, named, setting } from './parse.ts';
+import { readTlsVersions } from './tls-versions.ts';
 
 /** One `<VirtualHost>`, or the main server. */
 export interface VirtualHost {
@@ -62,7 +63,9 @@ function readTls({ system }: Process, root: string, directives: readonly Directi
   };
   const certificatePem = read('sslcertificatefile') ?? '';
   const identity = { certificatePem, keyPem: read('sslcertificatekeyfile') ?? certificatePem };
-  if (system.host.tls.checkIdentity(identity) === undefined) return { identity, protocols: ['http/1.1'] };
+  const versions = readTlsVersions(named(directives, 'sslprotocol').at(-1)?.args ?? ['all']);
+  const onlyVersion = versions.length === 1 ? versions[0] : undefined;
+  if (system.host.tls.checkIdentity(identity) === undefined) return { identity, onlyVersion, protocols: ['http/1.1'] };
   const name = setting(directives, 'servername') ?? system.hostname;
   throw new StartFailure(
     `[ssl:emerg] AH02572: Failed to configure at least one certificate and key for ${name}\nAH00016: Configuration Failed`,

@@ -55,6 +55,31 @@ it('follows the lines that Dockerfiles switch on with sed', async () => {
   expect(await run(script)).toBe('<html><body><h1>It works!</h1></body></html>\n403');
 });
 
+// Apache 2.4 allows one byte more than each length.
+it('refuses a request whose head is over a limit', async () => {
+  const script = `${withCurl}
+    httpd-foreground -c 'LimitRequestLine 30' -c 'LimitRequestFieldSize 24' -c 'LimitRequestFields 4' > /dev/null 2>&1 &
+    sleep 1; ask() { curl -so /dev/null -w '%{http_code} ' "$@"; }
+    ask localhost/${'a'.repeat(17)}; ask localhost/${'a'.repeat(18)}
+    ask localhost -H 'A: ${'b'.repeat(22)}'; ask localhost -H 'A: ${'b'.repeat(23)}'
+    ask localhost -H 'A: b' -H 'C: d'; kill $!`;
+  expect(await run(script)).toBe('404 414 200 400 400 ');
+});
+
+it.each([
+  ['all -SSLv3', '0'],
+  ['all -TLSv1.3', '35'],
+  ['TLSv1.3 TLSv1.2', '35'],
+  ['-all +TLSv1.3', '0'],
+])('with SSLProtocol %s, a client that needs TLS 1.3 ends with %s', async (versions, exitCode) => {
+  const script = `${withCurl}
+    sed -i -e 's/^#\\(Include .*httpd-ssl.conf\\)/\\1/' -e 's/^#\\(LoadModule .*mod_ssl.so\\)/\\1/' conf/httpd.conf
+    openssl req -x509 -newkey ec -keyout conf/server.key -out conf/server.crt -subj /CN=a
+    httpd-foreground -c 'SSLProtocol ${versions}' > /dev/null 2>&1 & sleep 1
+    curl -sko /dev/null --tlsv1.3 https://localhost; printf $?; kill $!`;
+  expect(await run(script)).toBe(exitCode);
+});
+
 it('says how long a client may keep a file, by its type', async () => {
   const more = `${loadLines('modules', ['expires'])}DirectorySlash On
     ExpiresActive On
