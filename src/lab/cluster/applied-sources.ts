@@ -1,4 +1,4 @@
-import { addTo, decodeText, encodeText } from '../../base/index.ts';
+import { addTo, decodeText, encodeText, messageOf } from '../../base/index.ts';
 import {
   type AppliedFile,
   type AppliedObject,
@@ -8,9 +8,13 @@ import {
   type ProjectSource,
 } from '../../formats/messages/index.ts';
 import type { Disk } from '../../platform/index.ts';
+import { setAsideDamaged } from './set-aside.ts';
 
 const sourcesFile = 'applied-sources.json';
 const objectsMax = 5000;
+const lossText = 'so Run does not know which project has applied the stored objects';
+
+type Log = (line: string) => void;
 
 /** The source of each object that was applied to the lab. Its disk gets only paths, names and stamps. */
 export class AppliedSources {
@@ -26,18 +30,18 @@ export class AppliedSources {
     this.disk = disk;
   }
 
-  /** Starts with what the disk has. A damaged file counts as empty, because the next apply replaces it. */
-  static async open(disk: Disk | undefined): Promise<AppliedSources> {
+  /** Starts with what the disk has. A file that can't be read stays as it is, and new sources stay in memory. */
+  static async open(disk: Disk | undefined, log: Log): Promise<AppliedSources> {
     const sources = new AppliedSources(disk);
     try {
-      const bytes = await disk?.read(sourcesFile);
-      if (bytes !== undefined) sources.savedText = decodeText(bytes);
-      for (const { source, objects } of parseAppliedSources(JSON.parse(sources.savedText)))
-        sources.assign(objects, source);
-    } catch {
-      // see above
+      const stored = disk === undefined ? [] : await readSources(disk, log);
+      for (const { source, objects } of stored) sources.assign(objects, source);
+      sources.savedText = JSON.stringify(stored);
+      return sources;
+    } catch (error) {
+      log(`${sourcesFile} is not used, ${lossText}: ${messageOf(error)}`);
+      return new AppliedSources(undefined);
     }
-    return sources;
   }
 
   /** Oldest first. */
@@ -72,5 +76,18 @@ export class AppliedSources {
     const text = JSON.stringify(this.list().filter(({ source }) => source.type !== 'chart' || !source.values));
     if (text !== this.savedText) await this.disk.writeAtomic(sourcesFile, encodeText(text));
     this.savedText = text;
+  }
+}
+
+/** A damaged file gets another name, and counts as empty. */
+async function readSources(disk: Disk, log: Log): Promise<readonly AppliedSource[]> {
+  const bytes = await disk.read(sourcesFile);
+  if (bytes === undefined) return [];
+  try {
+    return parseAppliedSources(JSON.parse(decodeText(bytes)));
+  } catch {
+    const copy = await setAsideDamaged(disk, sourcesFile, bytes);
+    log(`${sourcesFile} is damaged, ${lossText}. A copy is in ${copy}`);
+    return [];
   }
 }

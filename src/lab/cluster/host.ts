@@ -350,7 +350,7 @@ async function serveHttps(
 ): Promise<number> {
   const { world } = options;
   const audit = openAudit(options, onOpen);
-  const sources = await AppliedSources.open(options.persistent ? world.disk : undefined);
+  const sources = await AppliedSources.open(options.persistent ? world.disk : undefined, options.log);
   onOpen(() => sources.saved);
   const answers = await RunAnswers.open(options.persistent ? world.disk : undefined, options.log);
   onOpen(() => answers.saved);

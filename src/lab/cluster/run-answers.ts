@@ -8,6 +8,7 @@ import {
   runAnswersPath,
 } from '../../formats/messages/index.ts';
 import type { Disk } from '../../platform/index.ts';
+import { setAsideDamaged } from './set-aside.ts';
 
 /** The oldest answer is forgotten first. */
 const answersMax = 1000;
@@ -63,10 +64,7 @@ async function readAnswers(disk: Disk, log: Log): Promise<readonly RunAnswer[]> 
   if (stored === 'newer') throw new Error('a newer Drydock has written it');
   if (stored !== 'damaged') return stored;
 
-  const earlier = (await disk.list('')).filter((name) => name.startsWith(`${runAnswersFile}.damaged-`));
-  const copy = `${runAnswersFile}.damaged-${Math.max(0, ...earlier.map((name) => Number(name.split('-').at(-1)) || 0)) + 1}`;
-  await disk.writeAtomic(copy, bytes);
-  await disk.remove(runAnswersFile);
+  const copy = await setAsideDamaged(disk, runAnswersFile, bytes);
   log(`${runAnswersFile} is damaged, so Run asks again. A copy is in ${copy}`);
   return [];
 }

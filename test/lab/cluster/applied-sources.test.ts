@@ -19,7 +19,7 @@ function apply(sources: AppliedSources, ...files: readonly Partial<AppliedFile>[
 }
 
 it('gives each object the source that has last changed it', async () => {
-  const sources = await AppliedSources.open(undefined);
+  const sources = await AppliedSources.open(undefined, expect.unreachable);
   apply(sources, { source: overlay('/dev'), objects: ['a', 'b', 'c', 'd', 'e'].map(object) });
   apply(sources, { source: overlay('/prod'), objects: [object('a'), { ...object('b'), isRefused: true }] });
   apply(sources, { name: 'STDIN', objects: [object('c')] });
@@ -35,7 +35,7 @@ it('tells API groups apart, and opens records without one', async () => {
   const { disk, clock } = createSimulatedWorld(1);
   const stored = [{ source: overlay('/old'), objects: [object('a'), object('b')] }];
   await passUntil(clock, disk.writeAtomic('applied-sources.json', encodeText(JSON.stringify(stored))), 60_000);
-  const sources = await passUntil(clock, AppliedSources.open(disk), 60_000);
+  const sources = await passUntil(clock, AppliedSources.open(disk, expect.unreachable), 60_000);
   expect(sources.list()).toEqual(stored);
 
   const objects = ['', 'example.dev'].map((group) => ({ ...object('a'), group, stamp: 'f00d' }));
@@ -47,7 +47,7 @@ it('tells API groups apart, and opens records without one', async () => {
 });
 
 it('knows more files and objects than a report gets', async () => {
-  const sources = await AppliedSources.open(undefined);
+  const sources = await AppliedSources.open(undefined, expect.unreachable);
   const many = Array.from({ length: 200 }, (_, index) => object(`many-${index}`));
   const files = many
     .slice(0, 50)
@@ -60,13 +60,24 @@ it('knows more files and objects than a report gets', async () => {
 it('keeps the sources over a restart, but no text and no value of --set', async () => {
   const { disk, clock } = createSimulatedWorld(1);
   const wait = <T>(work: Promise<T>) => passUntil(clock, work, 60_000);
-  const before = await wait(AppliedSources.open(disk));
+  const before = await wait(AppliedSources.open(disk, expect.unreachable));
   apply(before, { source: chart, objects: [object('a')], text: 'hunter2' });
   apply(before, { source: { ...chart, release: 'db', values: { password: 'hunter2' } }, objects: [object('b')] });
   await wait(before.saved);
   expect(decodeText((await wait(disk.read('applied-sources.json'))) ?? new Uint8Array())).not.toMatch('hunter2');
-  expect((await wait(AppliedSources.open(disk))).list()).toEqual([{ source: chart, objects: [object('a')] }]);
+  expect((await wait(AppliedSources.open(disk, expect.unreachable))).list()).toEqual([
+    { source: chart, objects: [object('a')] },
+  ]);
+});
 
+it('names a damaged file, and keeps a copy', async () => {
+  const { disk, clock } = createSimulatedWorld(1);
+  const wait = <T>(work: Promise<T>) => passUntil(clock, work, 60_000);
   await wait(disk.writeAtomic('applied-sources.json', encodeText('[{"sou')));
-  expect((await wait(AppliedSources.open(disk))).list()).toEqual([]);
+  const logged: string[] = [];
+  expect((await wait(AppliedSources.open(disk, (line) => logged.push(line)))).list()).toEqual([]);
+  expect(logged).toEqual([
+    expect.stringMatching(/^applied-sources\.json is damaged, .* applied-sources\.json\.damaged-1$/),
+  ]);
+  expect(await wait(disk.read('applied-sources.json.damaged-1'))).toEqual(encodeText('[{"sou'));
 });
