@@ -4,7 +4,7 @@ export { findRoot } from './run/sources/find-root.ts';
 export { ownObjects, releaseSelector, releasesOf } from './live-candidates.ts';
 export { indexOfLive, type LiveOrigin, originOfLiveField } from './live-origin.ts';
 export { listNearbyFiles, rootAround } from './nearby-files.ts';
-export { comparablePath, isInFolder, isSamePath, nameOfPath, namesBelow } from './paths.ts';
+export { canonicalPath, comparablePath, isInFolder, isSameFile, isSamePath, nameOfPath, namesBelow } from './paths.ts';
 export { type BlamedObject, type JudgedInput, judgeInputs } from './judge-inputs.ts';
 export {
   skippedFolderAround,
@@ -25,6 +25,7 @@ export {
   type ReleaseConcern,
   refusalOfRelease,
 } from './release/release-concerns.ts';
+export { concernOfOrigin, findReleaseOrigin } from './release/release-origin.ts';
 export { setCordon, trialLabel } from './trial/disruptions/cordon.ts';
 export type { ReleaseObject } from './release/release-objects.ts';
 export { renderSource } from './render-source.ts';

@@ -39,3 +39,21 @@ export function relativePath(paths: Paths, folder: string, path: string): string
   if (down === undefined) return path;
   return [...(namesBelow(paths, top, folder) ?? []).map(() => '..'), ...down].join('/') || '.';
 }
+
+/** The form in which files are compared: a path without links, as far as it exists. */
+export async function canonicalPath(files: Paths & Pick<Files, 'realPath'>, path: string): Promise<string> {
+  return comparablePath(await withoutLinks(files, path));
+}
+
+/** A path as the system reports it. Its last names need not exist. */
+export function withoutLinks(files: Paths & Pick<Files, 'realPath'>, path: string): Promise<string> {
+  const parent = files.resolve(path, '..');
+  return files
+    .realPath(path)
+    .catch(async () => (parent === path ? path : files.join(await withoutLinks(files, parent), nameOfPath(path))));
+}
+
+/** True if two paths lead to one file or folder. */
+export async function isSameFile(files: Paths & Pick<Files, 'realPath'>, one: string, other: string): Promise<boolean> {
+  return (await canonicalPath(files, one)) === (await canonicalPath(files, other));
+}

@@ -27,11 +27,11 @@ export interface ProjectFiles {
 }
 
 /** What a listing needs of the disk. */
-export type ListedDisk = Pick<Files, 'join' | 'resolve' | 'list' | 'stat' | 'linkTarget' | 'read'>;
+export type ListedDisk = Pick<Files, 'join' | 'resolve' | 'list' | 'stat' | 'linkTarget' | 'realPath' | 'read'>;
 
 export interface ListOptions {
-  /** A path that is listed even if it lies in a folder of tools or dependencies. */
-  readonly wanted?: string;
+  /** Paths that are listed even if they lie in a folder of tools or dependencies, or behind a link to a folder. */
+  readonly wanted?: string | readonly string[];
   /** Reads only kustomizations, Chart.yaml and values files, which is all that `sourcesOfFile` needs. */
   readonly skipsManifests?: boolean;
   readonly isLeftOut?: (folder: string) => boolean;
@@ -53,8 +53,8 @@ const valuesName = /(^|[._-])values([._-].+)?\.ya?ml$/i;
 const sourceName = /^(Chart\.yaml|[kK]ustomization(\.ya?ml)?)$/;
 
 /**
- * Lists such files below a root, without following links. It leaves out the lessons below it, and the folders of tools
- * and dependencies. Rejects for a huge folder.
+ * Lists such files below a root. As kubectl does, it follows a link to a file, but none to a folder. It leaves out the
+ * lessons below the root, and the folders of tools and dependencies. Rejects for a huge folder.
  */
 export async function listProjectFiles(
   files: ListedDisk,
@@ -66,6 +66,9 @@ export async function listProjectFiles(
     sourceName.test(name) ||
     valuesName.test(name) ||
     (!skipsManifests && (/\.(ya?ml|json)$/.test(name) || dockerfileName.test(name)));
+  const isEntered = async (folder: string, name: string): Promise<boolean> =>
+    [wanted].flat().some((path) => isInFolder(files, folder, path)) ||
+    (!foreignFolder.test(name) && (await files.linkTarget(folder)) === undefined);
   const earlier = new Map(options.earlier?.map((each) => [each.file, each]));
   const found: ProjectFile[] = [];
   const folders = [{ folder: root, depth: 0 }];
@@ -81,8 +84,7 @@ export async function listProjectFiles(
     for (const name of depth < depthMax ? names : names.filter(isRead)) {
       const file = files.join(folder, name);
       const facts = await files.stat(file);
-      const isTaken = facts?.isFolder ? !foreignFolder.test(name) || isInFolder(files, file, wanted) : isRead(name);
-      if (facts === undefined || !isTaken || (await files.linkTarget(file)) !== undefined) continue;
+      if (facts === undefined || !(facts.isFolder ? await isEntered(file, name) : isRead(name))) continue;
       if (facts.isFolder) {
         if (depth < depthMax) folders.push({ folder: file, depth: depth + 1 });
         continue;

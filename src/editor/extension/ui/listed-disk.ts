@@ -1,4 +1,4 @@
-import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
+import { readdir, readFile, readlink, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { ListedDisk } from '../../../tools/project/index.ts';
 
@@ -8,9 +8,10 @@ export const listedDisk: ListedDisk = {
   resolve: path.resolve,
   list: async (folder) => (await readdir(folder)).sort(),
   read: (file) => readFile(file),
+  realPath: (file) => realpath(file),
   linkTarget: (file) => readlink(file).catch(() => undefined),
   stat: (file) =>
-    lstat(file).then(
+    stat(file).then(
       (facts) => ({
         isFolder: facts.isDirectory(),
         sizeBytes: facts.size,

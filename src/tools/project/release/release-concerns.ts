@@ -6,7 +6,7 @@ import type { PreparedRelease } from './prepare-release.ts';
 
 /** One kind of thing that the user has to agree to. */
 export interface ReleaseConcern {
-  readonly type: 'chart' | 'failed' | 'deleted' | 'values' | 'hidden' | 'namespace';
+  readonly type: 'origin' | 'chart' | 'failed' | 'deleted' | 'values' | 'hidden' | 'namespace';
   readonly headline: Message;
   readonly lines: readonly Message[];
 }

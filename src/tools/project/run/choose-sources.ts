@@ -43,7 +43,8 @@ export async function chooseSources(
   const { files } = host.machine;
   const { root, given } = request;
   const start = request.start ?? given?.paths[0]?.path ?? request.sources?.[0]?.folder ?? root;
-  const listed = await listProjectFiles(files, root, { wanted: start, earlier: host.earlier });
+  const wanted = [start, ...(given?.paths.map(({ path }) => path) ?? [])];
+  const listed = await listProjectFiles(files, root, { wanted, earlier: host.earlier });
   const choosing = { ...host, files, ask, onEvent, request, listed };
   const chosen =
     request.sources ?? (await (given?.paths.length ? chooseByPaths(choosing, given) : chooseAround(choosing, start)));

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { appliedFilesPath } from '../../../../src/formats/messages/index.ts';
@@ -156,4 +156,56 @@ it.concurrent('keeps a generated ConfigMap that a PodTemplate names', async () =
   write('k8s/kustomization.yaml', generator('b'));
   await run(['k8s']);
   expect((await tool('kubectl get configmap -o jsonpath={..WORD}')).split(' ').sort()).toEqual(['a', 'b']);
+});
+
+describe.concurrent('a release of the same name', () => {
+  const shared = configMap('words');
+
+  it('that another folder has made is replaced only after a question, and loses no object', async () => {
+    const first = createProject('made', chart('app', documents(shared, claim('made'))));
+    const second = createProject('later', chart('app', shared.replace('one', 'two')));
+    const given = { paths: [{ path: path.join(second.root, 'app') }], namespace: 'made', valuesFiles: [] };
+    await first.run(['app']);
+
+    const refused = await second.run([], ['--yes', '--prune'], { given });
+    expect(refused.end).toMatch(
+      /^failed: The release app was made from \.\.\/made\/app\. .* PersistentVolumeClaim data\. /,
+    );
+    expect(refused.writes.filter((write) => !write.endsWith('(dry)'))).toEqual([]);
+
+    second.write('app/templates/claim.yaml', claim('made'));
+    expect(await second.run([], [], { given })).toMatchObject({
+      end: 'cancelled',
+      questions: ['The release app may be another project’s.\nIt was made from ../made/app.'],
+    });
+    expect((await second.run([], ['--yes'], { given })).end).toBe('ready');
+    second.remove('app/templates/claim.yaml');
+    expect((await second.run([], ['--prune'], { given })).end).toBe('ready');
+  });
+
+  it('whose folder the lab does not know loses objects only with --yes', async () => {
+    const { run, write, host } = createProject('unknown', chart('app', documents(shared, claim('unknown'))));
+    await run(['app']);
+    const objects = [
+      { kind: 'ConfigMap', name: 'words', namespace: 'unknown', group: '' },
+      { kind: 'PersistentVolumeClaim', name: 'data', namespace: 'unknown', group: '' },
+    ];
+    const withoutSource = { id: 'a', name: 'a', namespace: 'unknown', error: '', appliedAtMs: 1, objects };
+    const { kubectl } = openSession(await host.connect(), () => undefined);
+    await kubectl.api.text('POST', appliedFilesPath, { body: [withoutSource] });
+
+    write('app/templates/all.yaml', shared);
+    expect(await run(['app'], ['--prune'])).toMatchObject({
+      end: 'cancelled',
+      questions: [expect.stringMatching(/^The release app may be another project’s\.\nThe lab does not know /)],
+    });
+    expect((await run(['app'], ['--prune', '--yes'])).end).toBe('ready');
+  });
+
+  it('follows a chart that was moved', async () => {
+    const { run, root } = createProject('moved', chart('app', shared));
+    await run(['app']);
+    renameSync(path.join(root, 'app'), path.join(root, 'chart'));
+    expect((await run(['chart'])).questions).toEqual([]);
+  });
 });

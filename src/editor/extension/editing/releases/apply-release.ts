@@ -5,7 +5,10 @@ import { StatusError } from '../../../../kubernetes/api/index.ts';
 import { recordOf } from '../../../../tools/kubectl/index.ts';
 import type { ApplyPlan } from '../../../../tools/project/apply/index.ts';
 import {
+  concernOfOrigin,
   concernsOfRelease,
+  findReleaseOrigin,
+  isSameFile,
   isUnchanged,
   type PreparedRelease,
   type ReleaseConcern,
@@ -14,12 +17,13 @@ import {
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { Action } from '../../ui/ask.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';
+import { listedDisk } from '../../ui/listed-disk.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { showWarning } from '../../ui/notifications.ts';
 import { tell } from '../../ui/short-notices.ts';
 import { sayDeleteLosses } from '../manifests/delete-manifests.ts';
 import type { FileItem } from '../manifests/plan-items.ts';
-import { isInSolutions } from '../manifests/record-applied-files.ts';
+import { isInSolutions, readAppliedSources } from '../manifests/record-applied-files.ts';
 import {
   type ChartTools,
   manifestsOfRelease,
@@ -56,6 +60,7 @@ export async function applyRelease(
   const files = manifestsOfRelease(tools.texts, prepared.source, prepared.objects);
   const hooks = files.filter((_, index) => prepared.objects[index]?.role === 'hook');
   const losses = await sayDeleteLosses(lab, prepared.deleted);
+  const origin = await concernsOfOrigin(lab, prepared);
   let isSame = false;
   let dropsHiding = false;
   await tools.manifests.apply(lab, files, {
@@ -63,7 +68,9 @@ export async function applyRelease(
     question(plan) {
       checkVerdicts(plan);
       isSame = prepared.isSame && plan.steps.every((step) => hooks.includes(step.item.file) || isUnchanged(step));
-      const concerns = concernsOfRelease(prepared, namespacesOf(plan)).filter((each) => !isAgreed(each, shown));
+      const concerns = [...origin, ...concernsOfRelease(prepared, namespacesOf(plan))].filter(
+        (each) => !isAgreed(each, shown),
+      );
       return questionOf(prepared, concerns, losses, () => (dropsHiding = true));
     },
     writer: {
@@ -78,6 +85,15 @@ export async function applyRelease(
     },
   });
   if (dropsHiding) await applyRelease(tools, lab, source, edit, prepared);
+}
+
+/** Empty unless the release may be that of another project. */
+async function concernsOfOrigin(lab: ClusterSession, prepared: PreparedRelease): Promise<readonly ReleaseConcern[]> {
+  const isOtherFolder = async (folder: string): Promise<boolean> =>
+    (await listedDisk.stat(folder)) !== undefined && !(await isSameFile(listedDisk, folder, prepared.source.folder));
+  const origin = await findReleaseOrigin(prepared, await readAppliedSources(lab), isOtherFolder);
+  const concern = concernOfOrigin(prepared, origin, (folder) => folder);
+  return concern === undefined ? [] : [concern];
 }
 
 /** A release is written whole or not at all, so a server that gives no verdict stops the apply. */

@@ -23,7 +23,7 @@ import type { RunPlan } from './plan-run.ts';
 import { placeOfItem } from './refusals.ts';
 import type { Part } from './part.ts';
 import { forgetValues } from './render-parts.ts';
-import { concernOfOtherProjects } from './takeovers.ts';
+import { concernOfOtherProjects, concernOfOtherRelease } from './takeovers.ts';
 import { takesBack } from './taken-back.ts';
 
 /** Asks one question, and resolves with the flag of the answer. */
@@ -53,6 +53,8 @@ export function createQuestioner(run: Run, project: ProjectFiles): AskAboutPlan 
   ): Promise<RunPlan> => {
     const plan = await makePlan(parts);
     const releases = [...plan.releases].filter(([part]) => plan.changed.has(part));
+    for (const prepared of plan.releases.values())
+      await confirm(ask, await concernOfOtherRelease(run, plan, prepared), '--yes');
     for (const [part, prepared] of releases) {
       if ((await askAboutHiddenEdits(ask, prepared)) !== '--reset-values') continue;
       const { hiding, changes } = prepared.values;

@@ -19,7 +19,7 @@ import { hashSuffix } from '../../../../why/index.ts';
 import { type Mapping, preferredVersions, wasApplied, isAsRecorded, recordOf } from '../../../kubectl/index.ts';
 import { mountedSource } from '../../../shared/index.ts';
 import { readUnseen } from '../../apply/send/index.ts';
-import { isSamePath } from '../../paths.ts';
+import { isSameFile, isSamePath } from '../../paths.ts';
 import { releaseOwning } from '../../release/ownership.ts';
 import type { Run } from '../run.ts';
 import type { Part } from './part.ts';
@@ -97,21 +97,19 @@ async function isEarlierForm({ host }: Run, recorded: ProjectSource, parts: read
   const { files } = host.machine;
   const old = recorded.type === 'chart' ? undefined : await mountedSource(files, recorded);
   if (old === undefined) return false;
-  const realPath = (path: string): Promise<string> => files.realPath(path).catch(() => path);
-  const isAt = async (one: string, other: string): Promise<boolean> =>
-    isSamePath(await realPath(one), await realPath(other));
 
   for (const { source } of parts) {
     if (source.type !== old.type || source.namespace !== (old.namespace ?? 'default')) continue;
     if (source.type !== 'manifests' || old.type !== 'manifests') {
-      if (await isAt(source.folder, old.folder)) return true;
+      if (await isSameFile(files, source.folder, old.folder)) return true;
       continue;
     }
     const others = old.files.filter((file) => !source.files.some((own) => isSamePath(own, file)));
     const areDeleted = (await Promise.all(others.map((file) => files.stat(file)))).every(
       (facts) => facts === undefined,
     );
-    if (areDeleted && (others.length < old.files.length || (await isAt(source.folder, old.folder)))) return true;
+    if (areDeleted && (others.length < old.files.length || (await isSameFile(files, source.folder, old.folder))))
+      return true;
   }
   return false;
 }

@@ -6,9 +6,11 @@ import { appliedStampOf, recordOf } from '../../../kubectl/index.ts';
 import { mountedSource } from '../../../shared/index.ts';
 import { type PlanConcern, titleOfRef } from '../../apply/index.ts';
 import { containerImagesOf } from '../../apply/send/index.ts';
-import { isInFolder } from '../../paths.ts';
+import { isInFolder, isSameFile, withoutLinks } from '../../paths.ts';
 import type { ProjectFiles } from '../../project-files.ts';
+import type { PreparedRelease } from '../../release/prepare-release.ts';
 import { listObjects } from '../../release/release-concerns.ts';
+import { concernOfOrigin, findReleaseOrigin } from '../../release/release-origin.ts';
 import { failRun, type Run } from '../run.ts';
 import { appFolderOf } from '../sources/project-folders.ts';
 import { shownPath, typedName } from '../write/commands.ts';
@@ -48,6 +50,37 @@ export async function checkDroppedHolders(run: Run, { releases, items }: RunPlan
   }
 }
 
+/** Ends the run if it would delete objects of a release that another folder has made. No flag allows that. */
+export async function concernOfOtherRelease(
+  run: Run,
+  { leftovers }: RunPlan,
+  prepared: PreparedRelease,
+): Promise<PlanConcern | undefined> {
+  const { files } = run.host.machine;
+  const mounted = async (folder: string): Promise<string> => (await files.mountedPath?.(folder)) ?? folder;
+  const isOtherFolder = async (recorded: string): Promise<boolean> => {
+    const folder = await mounted(recorded);
+    const exists = (await files.stat(folder).catch(() => undefined)) !== undefined;
+    return exists && !(await isSameFile(files, folder, prepared.source.folder));
+  };
+  const found = await findReleaseOrigin(prepared, leftovers.records, isOtherFolder);
+  const origin = found.type === 'other' ? { ...found, folder: await mounted(found.folder) } : found;
+
+  const { name, namespace } = prepared.draft.release;
+  if (origin.type === 'other' && prepared.deleted.length > 0)
+    failRun(
+      message(
+        'The release {0} was made from {1}. An upgrade with this chart would delete {2}. Nothing was changed. Choose another release name or namespace, or first remove that release with: {3}',
+        name,
+        shownPath(run, origin.folder),
+        listObjects(prepared.deleted),
+        `helm uninstall ${name} -n ${namespace}`,
+      ),
+    );
+  const concern = concernOfOrigin(prepared, origin, (folder) => shownPath(run, folder));
+  return concern && { ...concern, button: message('Replace') };
+}
+
 /** The objects that the run changes, and that were last applied from another app's folder that still exists. */
 export async function concernOfOtherProjects(
   run: Run,
@@ -55,21 +88,22 @@ export async function concernOfOtherProjects(
   { apply, parts, leftovers }: RunPlan,
 ): Promise<PlanConcern | undefined> {
   const { files } = run.host.machine;
-  const realPath = (path: string): Promise<string> => files.realPath(path).catch(() => path);
   const otherFolderOf = async (source: ProjectSource): Promise<string | undefined> => {
     const { folder = source.folder } = (await mountedSource(files, source)) ?? {};
     if (parts.some((part) => part.source.folder === folder)) return undefined;
-    const real = await realPath(folder);
+    const real = await withoutLinks(files, folder);
     for (const part of parts)
-      if (isInFolder(files, await realPath(appFolderOf(project, part.source.folder)), real)) return undefined;
+      if (isInFolder(files, await withoutLinks(files, appFolderOf(project, part.source.folder)), real))
+        return undefined;
     return (await files.stat(folder).catch(() => undefined)) && folder;
   };
 
   const lines: Message[] = [];
   for (const { source, objects } of leftovers.records) {
     const taken = apply.steps.filter(
-      ({ item: { ref, live } }) =>
+      ({ item: { ref, live, part } }) =>
         live !== undefined &&
+        part.chart === undefined &&
         objects.some((each) => isRecordOf(each, ref) && [undefined, appliedStampOf(live)].includes(each.stamp)),
     );
     const folder = taken.length === 0 ? undefined : await otherFolderOf(source);
