@@ -1,15 +1,18 @@
 /** Supplied values as a plan names them. What looks like a secret is never shown. */
 import {
   createMasker,
+  decodeBase64,
+  decodeText,
   encodeBase64,
   encodeText,
+  fieldsOf,
   isSecretName,
   type Message,
   message,
   secretMask,
   shortText,
 } from '../../../base/index.ts';
-import { stringifyExactJson, toYaml } from '../../../formats/index.ts';
+import { readManifestDocuments, stringifyExactJson, toYaml } from '../../../formats/index.ts';
 import { isJsonObject, type JsonObject } from '../../../kubernetes/api/index.ts';
 import { type Release, splitManifests, storedValues } from '../../helm/index.ts';
 import type { Drafted } from './draft-release.ts';
@@ -99,9 +102,14 @@ function looksSecret(path: ValuePath, text: string, secrets: string): boolean {
   return path.some(isSecretName) || isInSecret || maskSecrets(line) !== line;
 }
 
-/** The documents of a revision's Secrets. */
+/** The documents of a revision's Secrets, and their decoded data. A value may be only a part of that, as of a URL. */
 function secretsOf(release: Release): readonly string[] {
   return splitManifests(textOfRelease(release))
     .map(({ text }) => text)
-    .filter((text) => /^kind: *["']?Secret\b/m.test(text));
+    .filter((text) => /^kind: *["']?Secret\b/m.test(text))
+    .flatMap((text) => {
+      const [secret] = readManifestDocuments(text, { allowsDamage: true, onLargeNumber: Number });
+      const data = Object.values(fieldsOf(secret, 'data'));
+      return [text, ...data.map((value) => decodeText(decodeBase64(String(value)) ?? new Uint8Array()))];
+    });
 }

@@ -21,3 +21,17 @@ it.concurrent('writes all objects of a chart with a hook, which may have changed
   write('shop/values.yaml', 'word: two');
   expect(mapsAmong((await run(['shop'])).writes)).toContain('PATCH configmaps/same');
 });
+
+it('does not show a changed value that is a part of a Secret’s encoded data', async () => {
+  const url = '{{ printf "postgres://app:%s@db" .Values.word | b64enc }}';
+  const secret = `apiVersion: v1\nkind: Secret\nmetadata: { name: db }\ndata: { url: ${url} }\n`;
+  const { command, write } = createProject('masked', {
+    ...chart('shop', secret),
+    'my.yaml': 'word: Mango01\nsize: big',
+  });
+  await command('shop -n masked -f my.yaml');
+  write('my.yaml', 'word: Peach02\nsize: small');
+  const printed = await command('shop -n masked -f my.yaml --yes');
+  expect(printed).toContain('word: *** becomes ***');
+  expect(printed).toContain('size: "big" becomes "small"');
+});
