@@ -7,7 +7,8 @@ export function toOutput(stream: WriteStream): Output {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     // `kubectl get pods | head -1` closes the pipe early. This is no error.
     if (error.code === 'EPIPE') process.exit(0);
-    throw error;
+    // A terminal that was closed takes no more text, but the tool may have to clean up.
+    if (error.code !== 'EIO' || !stream.isTTY) throw error;
   });
   return {
     isTerminal: stream.isTTY === true,
@@ -19,8 +20,7 @@ export function toOutput(stream: WriteStream): Output {
     },
     write: (data) =>
       new Promise((resolve) => {
-        if (data.length === 0 || stream.write(data)) resolve();
-        else stream.once('drain', resolve);
+        if (data.length === 0 || stream.write(data, () => resolve())) resolve();
       }),
     t: inEnglish,
     onResize(run) {
@@ -44,7 +44,7 @@ export function toInput(getStream: () => ReadStream, getKeyboardAdvice?: () => M
       for await (const chunk of getStream()) chunks.push(chunk as Uint8Array);
       return Buffer.concat(chunks);
     },
-    chunks: () => getStream() as AsyncIterable<Uint8Array>,
+    chunks: () => ({ [Symbol.asyncIterator]: () => readChunks(getStream()) }),
     rawMode() {
       const stream = getStream();
       if (stream.isTTY !== true) return toDisposable(() => undefined);
@@ -53,6 +53,21 @@ export function toInput(getStream: () => ReadStream, getKeyboardAdvice?: () => M
         stream.setRawMode(false);
         stream.pause();
       });
+    },
+  };
+}
+
+/** A stream's own iterator ends only after a pending read, so a question that nobody answers would keep the process. */
+function readChunks(stream: ReadStream): AsyncIterator<Uint8Array> {
+  const chunks: AsyncIterator<Uint8Array> = stream[Symbol.asyncIterator]();
+  const end = { done: true, value: undefined } as const;
+  let isEnded = false;
+  return {
+    next: () => chunks.next().catch((error: unknown) => (isEnded ? end : Promise.reject(error))),
+    async return() {
+      isEnded = true;
+      stream.destroy();
+      return end;
     },
   };
 }
