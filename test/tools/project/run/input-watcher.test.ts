@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, renameSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { system } from '../../../../src/platform/real/systems/index.ts';
@@ -88,6 +88,14 @@ describe('the inputs of a run', () => {
       for (const name of [...others, 'k8s/base/other.yaml', 'api/logs/kept', 'api/src/app.js']) write(name);
     };
     await expect.poll(() => changesOf(change)).toEqual(['api/logs/kept', 'api/src/app.js']);
+  });
+
+  it.skipIf(system.watchesTrees)('are not changed by a file manager, or by chmod unless it sets x', async () => {
+    const { at, write, watch, changesOf } = setUp(false);
+    await watch();
+    expect(await changesOf(() => chmodSync(at('api/src/app.js'), 0o600))).toEqual([]);
+    expect(await changesOf(() => write('api/src/.DS_Store'))).toEqual([]);
+    expect(await changesOf(() => chmodSync(at('api/src/app.js'), 0o700))).toEqual(['api/src/app.js']);
   });
 
   it('cost no watch below node_modules, and follow a changed .dockerignore', async () => {

@@ -1,16 +1,20 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { type Disposable, DisposableStore } from '../../../../base/index.ts';
+import { type Disposable, DisposableStore, shortText } from '../../../../base/index.ts';
 import type { RunOutcome, RunRequest, RunResult } from '../../../../formats/messages/index.ts';
+import { canonicalPath } from '../../../../tools/project/index.ts';
 import { isIn } from '../../cluster/other-cluster/contexts.ts';
 import { onSettingChange } from '../../settings.ts';
 import { type AfterPause, afterPause } from '../../ui/after-pause.ts';
 import { t } from '../../ui/l10n.ts';
+import { listedDisk } from '../../ui/listed-disk.ts';
 import { isLocalFile } from '../../ui/local-files.ts';
+import { showInformation } from '../../ui/notifications.ts';
 import type { LabRunTools } from './run-tools.ts';
 
 /** While another input is unsaved, a save may be the first of Save All. Then the run waits so long for the next. */
 const saveAllMs = 100;
+const namesCharactersMax = 80;
 
 const icons = { idle: 'play-circle', running: 'sync~spin', failed: 'error', paused: 'debug-pause' } as const;
 
@@ -28,6 +32,8 @@ export class RunOnSave implements Disposable {
   private start: string | undefined;
   /** Empty until a run has named some. */
   private inputs: readonly string[] = [];
+  /** The names of the app's workloads. Empty until a run has named some. */
+  private workloads: readonly string[] = [];
   /** While a run is at work: the saved files that may turn out to be among its inputs. */
   private savedDuringRun: Set<string> | undefined;
   /** That of the last run that was not cancelled. */
@@ -86,18 +92,22 @@ export class RunOnSave implements Disposable {
   }
 
   /** Call this after that run. */
-  endRun({ start }: RunRequest, { outcome: { type }, inputs }: RunResult): void {
+  endRun({ start }: RunRequest, { outcome: { type }, inputs, workloads }: RunResult): void {
     // A run that has stopped early does not know all inputs.
     const known = type === 'ready' ? [] : this.inputs;
     this.inputs = [...new Set([...known, ...inputs])];
     if (type !== 'cancelled') {
       this.outcome = type;
+      this.followApp(
+        workloads.map(({ name }) => name),
+        start !== this.start,
+      );
       this.start = start;
     }
 
     const saved = [...(this.savedDuringRun ?? [])];
     this.savedDuringRun = undefined;
-    if (saved.some((file) => this.isInput(file))) this.nextRun.soon();
+    void this.runIfInput(saved);
     this.show();
   }
 
@@ -107,20 +117,39 @@ export class RunOnSave implements Disposable {
 
   private takeChanges(uris: readonly vscode.Uri[]): void {
     if (this.isPaused) return;
-    for (const { fsPath } of uris.filter(isLocalFile)) {
-      if (this.isInput(fsPath)) this.nextRun.soon();
-      else this.savedDuringRun?.add(fsPath);
-    }
+    const places = uris.filter(isLocalFile).map(({ fsPath }) => fsPath);
+    for (const place of places) this.savedDuringRun?.add(place);
+    void this.runIfInput(places);
   }
 
-  /** A deleted or renamed folder may hold an input. */
-  private isInput(place: string): boolean {
-    const inputs = this.inputs.length > 0 ? this.inputs : [this.root];
-    return inputs.some((input) => isIn(input, place) || isIn(place, input));
+  /** A path that is not spelled like an input may still be one: behind a link, on a mapped drive, or in NFD. */
+  private async runIfInput(places: readonly string[]): Promise<void> {
+    const { savedDuringRun, knownInputs } = this;
+    const canonical = (paths: readonly string[]): Promise<readonly string[]> =>
+      Promise.all(paths.map((each) => canonicalPath(listedDisk, each)));
+    const isInput =
+      touches(knownInputs, places) ||
+      (places.length > 0 && touches(await canonical(knownInputs), await canonical(places)));
+    if (!isInput || this.disposables.isDisposed) return;
+    for (const place of places) savedDuringRun?.delete(place);
+    this.nextRun.soon();
+  }
+
+  private get knownInputs(): readonly string[] {
+    return this.inputs.length > 0 ? this.inputs : [this.root];
   }
 
   private readonly isUnsavedInput = ({ isDirty, uri }: vscode.TextDocument): boolean =>
-    isDirty && isLocalFile(uri) && this.isInput(uri.fsPath);
+    isDirty && isLocalFile(uri) && touches(this.knownInputs, [uri.fsPath]);
+
+  /** Says so if the user has run another app of the folder, which the saves now repeat. */
+  private followApp(workloads: readonly string[], hasOtherStart: boolean): void {
+    if (workloads.length === 0) return;
+    const before = this.workloads;
+    this.workloads = workloads;
+    if (hasOtherStart && before.length > 0 && !before.some((name) => workloads.includes(name)))
+      void showInformation(t('Run on Save now runs {0}, and no longer {1}.', listNames(workloads), listNames(before)));
+  }
 
   private whyPaused(): string | undefined {
     if (this.tools.lessonMode.isOn) return t('It pauses while a lesson or an exam is open.');
@@ -142,9 +171,15 @@ export class RunOnSave implements Disposable {
     item.text = `$(${icons[state]}) ${label}`;
     item.accessibilityInformation = { label };
     item.tooltip = [
-      pause ?? t('Each save runs {0} in your lab.', path.basename(this.root)),
+      pause ?? t('Each save runs {0} in your lab.', listNames(this.workloads) || path.basename(this.root)),
       t('Click to stop it, or to see the output.'),
     ].join(' ');
     item.backgroundColor = state === 'failed' ? new vscode.ThemeColor('statusBarItem.errorBackground') : undefined;
   }
 }
+
+/** A deleted or renamed folder may hold an input. */
+const touches = (inputs: readonly string[], places: readonly string[]): boolean =>
+  places.some((place) => inputs.some((input) => isIn(input, place) || isIn(place, input)));
+
+const listNames = (names: readonly string[]): string => shortText(names.join(', '), namesCharactersMax);

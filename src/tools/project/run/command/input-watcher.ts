@@ -1,7 +1,7 @@
-import { type Disposable, DisposableStore, jsonEqual } from '../../../../base/index.ts';
+import { createMutex, type Disposable, DisposableStore, jsonEqual } from '../../../../base/index.ts';
 import { decodeTextFile, type PathFilter, readDockerignore } from '../../../../formats/index.ts';
-import type { Files, Machine } from '../../../shared/index.ts';
-import { comparablePath, isInFolder, nameOfPath, namesBelow } from '../../paths.ts';
+import type { FileFacts, Files, Machine } from '../../../shared/index.ts';
+import { comparablePath, isInFolder, namesBelow, withoutLinks } from '../../paths.ts';
 
 /** What a watcher needs of the computer. */
 export type WatchMachine = Pick<Machine, 'files'> & Required<Pick<Machine, 'watchTree'>>;
@@ -21,8 +21,10 @@ interface Input {
 
 /** Git's folder, and installed packages. These have thousands of folders, and their list changes with them. */
 const unwatchedFolders: ReadonlySet<string> = new Set(['.git', 'node_modules', '.venv']);
-/** What vim, Emacs and JetBrains' editors write beside a file, such as `.app.js.swp`, `4913` and `app.js~`. */
-const editorFile = /^\..*\.sw[a-px]$|^4913$|~$|^\.#|^#.*#$|___jb_(?:tmp|old)___$/;
+/** What editors and file managers write beside a file, such as `.app.js.swp`, `4913`, `app.js~` and `.DS_Store`. */
+const editorFile =
+  /^\..*\.sw[a-px]$|^4913$|~$|^\.#|^#.*#$|___jb_(?:tmp|old)___$|^(?:\.DS_Store|Thumbs\.db|desktop\.ini)$/;
+const executableBit = 0o100;
 
 /** Watches the inputs of a run: files, and folders with all that a build would send of them. */
 export class InputWatcher implements Disposable {
@@ -30,6 +32,9 @@ export class InputWatcher implements Disposable {
   private readonly listener: InputListener;
   private inputs: readonly Input[] = [];
   private watches = new DisposableStore();
+  /** Each watched file as it was last seen. */
+  private readonly seen = new Map<string, FileFacts>();
+  private readonly mutex = createMutex();
 
   constructor(machine: WatchMachine, listener: InputListener) {
     this.machine = machine;
@@ -48,42 +53,51 @@ export class InputWatcher implements Disposable {
     const matters = matcherOf(files, inputs);
     const mattered = matcherOf(files, this.inputs);
 
+    const { onError } = this.listener;
+    const onChange = (path: string): void => void this.mutex(() => this.notice(path)).catch(onError);
     const watches = new DisposableStore();
-    for (const top of topFolders(files, await realPathOf(files, root), inputs))
-      watches.add(await this.machine.watchTree(top, { ...this.listener, matters }));
+    for (const top of topFolders(files, await withoutLinks(files, root), inputs))
+      watches.add(await this.machine.watchTree(top, { onChange, onError, matters }));
     if (this.watches.isDisposed) return watches.dispose();
     this.watches.dispose();
     this.watches = watches;
     this.inputs = inputs;
 
-    for (const { path } of added) {
-      const changed = await findChanged(
-        files,
-        path,
-        matters,
-        (each, modifiedMs) => modifiedMs > readMs && !mattered(each),
-      );
-      if (changed !== undefined) return this.listener.onChange(changed);
-    }
+    let changed: string | undefined;
+    for (const input of added)
+      for await (const [path, facts] of walk(files, input.path, matters)) {
+        if (!this.seen.has(path)) this.seen.set(path, facts);
+        if (facts.modifiedMs > readMs && !mattered(path)) changed ??= path;
+      }
+    if (changed !== undefined) this.listener.onChange(changed);
   }
 
   dispose(): void {
     this.watches.dispose();
   }
+
+  private async notice(path: string): Promise<void> {
+    const before = this.seen.get(path);
+    const now = await this.machine.files.stat(path).catch(() => undefined);
+    if (now === undefined) this.seen.delete(path);
+    else this.seen.set(path, now);
+    const isChmod = before !== undefined && now !== undefined && differsOnlyInRights(before, now);
+    if (!isChmod && !this.watches.isDisposed) this.listener.onChange(path);
+  }
+}
+
+/** False if a file has become executable, or is that no longer. That decides whether an image can start it. */
+function differsOnlyInRights(before: FileFacts, now: FileFacts): boolean {
+  const changedBits = before.mode ^ now.mode;
+  const hasSameContent = before.modifiedMs === now.modifiedMs && before.sizeBytes === now.sizeBytes;
+  return hasSameContent && changedBits !== 0 && (changedBits & executableBit) === 0;
 }
 
 async function readInput(files: Files, given: string): Promise<Input> {
-  const path = await realPathOf(files, given);
+  const path = await withoutLinks(files, given);
   if ((await files.stat(path))?.isFolder !== true) return { path, ignored: undefined };
   const bytes = await files.read(files.join(path, '.dockerignore')).catch(() => new Uint8Array());
   return { path, ignored: decodeTextFile(bytes) };
-}
-
-function realPathOf(files: Files, path: string): Promise<string> {
-  const parent = files.resolve(path, '..');
-  return files
-    .realPath(path)
-    .catch(async () => (parent === path ? path : files.join(await realPathOf(files, parent), nameOfPath(path))));
 }
 
 /** The project's folder, and one for what is outside it. So an input is seen again after its folder was replaced. */
@@ -122,17 +136,15 @@ function filterOf(ignored: string): PathFilter {
   }
 }
 
-async function findChanged(
+/** What matters at a path and below it, without links. A folder comes after its content. */
+async function* walk(
   files: Files,
   path: string,
   matters: (path: string) => boolean,
-  isChanged: (path: string, modifiedMs: number) => boolean,
-): Promise<string | undefined> {
+): AsyncIterable<readonly [string, FileFacts]> {
   const facts = matters(path) && (await files.linkTarget(path)) === undefined ? await files.stat(path) : undefined;
-  if (facts === undefined) return undefined;
-  for (const name of facts.isFolder ? await files.list(path).catch(() => []) : []) {
-    const changed = await findChanged(files, files.join(path, name), matters, isChanged);
-    if (changed !== undefined) return changed;
-  }
-  return isChanged(path, facts.modifiedMs) ? path : undefined;
+  if (facts === undefined) return;
+  for (const name of facts.isFolder ? await files.list(path).catch(() => []) : [])
+    yield* walk(files, files.join(path, name), matters);
+  yield [path, facts];
 }
