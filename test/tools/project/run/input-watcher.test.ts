@@ -5,6 +5,7 @@ import { system } from '../../../../src/platform/real/systems/index.ts';
 import { watchTree } from '../../../../src/platform/real/watch-tree.ts';
 import { InputWatcher } from '../../../../src/tools/project/run/command/input-watcher.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
+import { needsLinux } from '../../../support/needs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const inputs = ['api', 'k8s/base/api.yaml', 'k8s/missing/values.yaml', 'last'];
@@ -90,7 +91,7 @@ describe('the inputs of a run', () => {
     await expect.poll(() => changesOf(change)).toEqual(['api/logs/kept', 'api/src/app.js']);
   });
 
-  it.skipIf(system.watchesTrees)('are not changed by a file manager, or by chmod unless it sets x', async () => {
+  it('are not changed by a file manager, or by chmod unless it sets x', needsLinux, async () => {
     const { at, write, watch, changesOf } = setUp(false);
     await watch();
     expect(await changesOf(() => chmodSync(at('api/src/app.js'), 0o600))).toEqual([]);

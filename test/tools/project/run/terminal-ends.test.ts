@@ -4,6 +4,7 @@ import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it, vi } from 'vitest';
 import { toInput, toOutput } from '../../../../src/tools/shared/node/terminal.ts';
+import { needsPosix } from '../../../support/needs.ts';
 import { buildParts } from '../../../support/program.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { chart, job, startRunLab } from './run-fixture.ts';
@@ -11,22 +12,19 @@ import { chart, job, startRunLab } from './run-fixture.ts';
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 90_000 });
 const createProject = await startRunLab();
 
-it.skipIf(process.platform === 'win32')(
-  'a terminal that closes during a hook leaves no release pending',
-  async ({ signal }) => {
-    const hook = job('migrate', 'sleep 1000', { metadata: ', annotations: { helm.sh/hook: pre-install }' });
-    const { root, machine, shell, tool } = createProject('hang-up', chart('app', hook));
-    const folder = temporaryFolder();
-    await buildParts(['run', 'yaml'], folder);
-    const options = { cwd: root, env: machine.environment, stdio: 'ignore', signal } as const;
-    const child = spawn(process.execPath, [path.join(folder, 'run.js'), 'app', '-n', 'hang-up'], options);
-    await expect.poll(async () => (await shell('kubectl get job migrate -n hang-up'.split(' '))).exitCode).toBe(0);
+it('a terminal that closes during a hook leaves no release pending', needsPosix, async ({ signal }) => {
+  const hook = job('migrate', 'sleep 1000', { metadata: ', annotations: { helm.sh/hook: pre-install }' });
+  const { root, machine, shell, tool } = createProject('hang-up', chart('app', hook));
+  const folder = temporaryFolder();
+  await buildParts(['run', 'yaml'], folder);
+  const options = { cwd: root, env: machine.environment, stdio: 'ignore', signal } as const;
+  const child = spawn(process.execPath, [path.join(folder, 'run.js'), 'app', '-n', 'hang-up'], options);
+  await expect.poll(async () => (await shell('kubectl get job migrate -n hang-up'.split(' '))).exitCode).toBe(0);
 
-    child.kill('SIGHUP');
-    expect(await once(child, 'exit')).toEqual([130, null]);
-    expect(await tool('helm status app')).toContain('STATUS: failed');
-  },
-);
+  child.kill('SIGHUP');
+  expect(await once(child, 'exit')).toEqual([130, null]);
+  expect(await tool('helm status app')).toContain('STATUS: failed');
+});
 
 it('text for a closed terminal is dropped', async () => {
   const write = (_: unknown, __: unknown, done: (error: Error) => void) =>

@@ -325,6 +325,16 @@ describe('Apply of a chart in the lab', () => {
     ]);
   });
 
+  it('asks before it upgrades the release of a chart in another folder', async () => {
+    const namespace = 'two-charts';
+    const first = await openChart({}, { namespace });
+    await first.run(`kubectl create namespace ${namespace}`);
+    await first.apply();
+    const second = await openChart({ 'values.yaml': 'color: blue\nsize: 1\n' }, { namespace });
+    expect(await second.apply()).toMatch(/^The release web may be another project’s\.\nIt was made from .*shop\./);
+    expect((await first.live('ConfigMap', 'settings')).data.color).toBe('red');
+  });
+
   it('asks once about another chart, deleted objects and fields of others', async () => {
     const { apply, run, write, live } = await openChart({
       'templates/claims.yaml': `${claim('data')}---\n${claim('kept', 'helm.sh/resource-policy: keep')}`,
