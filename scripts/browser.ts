@@ -119,6 +119,20 @@ async function pick(page: Page, key: string, text: string, line: string): Promis
   }
 }
 
+/** Answers the input box with this title. A panel's page may take the focus from it, as after a dialog. */
+export async function answerInput(page: Page, title: string, text: string): Promise<void> {
+  await page.locator('.quick-input-title', { hasText: title }).waitFor();
+  const input = page.locator('.quick-input-widget input[type=text]');
+  for (let triesLeft = 4; ; triesLeft--) {
+    await input.fill(text);
+    try {
+      return await pressEnterIn(input);
+    } catch (error) {
+      if (triesLeft === 0) throw error;
+    }
+  }
+}
+
 /** Rejects if the key went elsewhere. VS Code focuses a terminal that moves below a lesson, and that closes a list. */
 async function pressEnterIn(input: Locator): Promise<void> {
   const keys = await input.evaluateHandle((element) => {

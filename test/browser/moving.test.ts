@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { answerInput, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
 import { formatCode, lessonIdOf } from '../../src/editor/practice/index.ts';
@@ -114,8 +114,7 @@ it('all work moves to another computer, and its lessons go on there', async ({ w
     const file = path.join(work, 'teacher.json');
     await runCommand(page, 'Drydock: Export Progress or Work');
     await agree(page, 'Progress for a teacher');
-    await page.locator('.quick-input-title', { hasText: inKorean('Your name') }).waitFor();
-    await page.keyboard.press('Enter');
+    await answerInput(page, inKorean('Your name'), '');
     await chooseFile(page, file);
     await page.locator('.statusbar-item', { hasText: 'teacher.json' }).waitFor();
     const { lessons } = JSON.parse(readFileSync(file, 'utf8'));
@@ -156,8 +155,6 @@ async function chooseFile(page: Page, file: string): Promise<void> {
 
 async function openTask(page: Page): Promise<Frame> {
   await runCommand(page, 'Drydock: Open Puzzle or Task by Code');
-  await page.locator('.quick-input-title', { hasText: inKorean('Code of a puzzle, a task or an exam') }).waitFor();
-  await page.keyboard.insertText(formatCode(task));
-  await page.keyboard.press('Enter');
+  await answerInput(page, inKorean('Code of a puzzle, a task or an exam'), formatCode(task));
   return webviewWith(page, `.type:text("${inKorean('Task')}")`);
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { answerInput, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { partsOf, type Step } from '../support/window/walk.ts';
@@ -95,9 +95,7 @@ export async function overlaySteps(page: Page, step: Step, place: string, titleO
     await list.locator('.monaco-list-row', { hasText: t('Change the Values Files…') }).waitFor();
     await picture(`${place}-settings`);
     await pick(t('Change the Release Name…'));
-    await list.locator('.quick-input-title', { hasText: t('Name of the release') }).waitFor();
-    await list.locator('input').first().fill('back');
-    await page.keyboard.press('Enter');
+    await answerInput(page, t('Name of the release'), 'back');
     await lens('back + values').waitFor();
     await lens(new RegExp(`^${t('Apply')}$`)).click();
     await lens(t('{0} of {1} in the cluster', 1, 1)).waitFor();

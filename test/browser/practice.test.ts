@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { closeAllEditors, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { answerInput, closeAllEditors, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { readLessons, readPracticeCatalog } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
@@ -147,9 +147,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     const { number } =
       catalog.tasks.find(({ solution }) => JSON.stringify(solution).includes('NetworkPolicy')) ?? assert.fail();
     await runCommand(page, 'Drydock: Open Puzzle or Task by Code');
-    await page.locator('.quick-input-title', { hasText: inKorean('Code of a puzzle, a task or an exam') }).waitFor();
-    await page.keyboard.insertText(formatCode({ task: number, seed: 1 }));
-    await page.keyboard.press('Enter');
+    await answerInput(page, inKorean('Code of a puzzle, a task or an exam'), formatCode({ task: number, seed: 1 }));
     await agree(page, 'Open the exercise'); // a command has begun the puzzle before it
     const panel = await webviewWith(page, `.type:text("${inKorean('Task')}")`);
     await panel.locator('[data-focus=scratch]').click();
@@ -218,11 +216,7 @@ async function exam({ page, step, storage }: Window): Promise<void> {
   });
 }
 
-async function answer(page: Page, title: string, text: string): Promise<void> {
-  await page.locator('.quick-input-title', { hasText: inKorean(title) }).waitFor();
-  await page.locator('.quick-input-widget input[type=text]').fill(text);
-  await page.keyboard.press('Enter');
-}
+const answer = (page: Page, title: string, text: string) => answerInput(page, inKorean(title), text);
 
 async function examByCode({ page, step }: Window): Promise<void> {
   const { picture } = partsOf(page);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { openFile, systemKeys, webviewWith } from '../../scripts/browser.ts';
+import { answerInput, openFile, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { openTab } from '../support/site/open-tab.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
@@ -84,9 +84,7 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await row('charts/cache').hover();
     await row('charts/cache').locator('.codicon-gear').click();
     await row(t('Change the Release Name…')).click();
-    await list.locator('.quick-input-title', { hasText: t('Name of the release') }).waitFor();
-    await list.locator('input[type=text]').fill('store');
-    await page.keyboard.press('Enter');
+    await answerInput(page, t('Name of the release'), 'store');
     await row(t('Release {0}', 'store')).waitFor();
     const dev = row('k8s/overlays/dev');
     if ((await dev.getAttribute('aria-checked')) !== 'true') await dev.click();
