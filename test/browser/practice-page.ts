@@ -22,9 +22,12 @@ export async function openPractice(page: Page): Promise<Frame> {
   await runCommand(page, 'Drydock: Practise');
   const map = await webviewWith(page, '.practice h2');
   // A map behind another tab has its elements too. When VS Code shows it, it takes the focus from its fields.
-  await until(
-    () => 'the course map does not get the focus',
-    () => map.evaluate<boolean>('document.hasFocus()'),
-  );
+  // An exercise that is still arranging the window may take the focus away again.
+  const hasFocus = async (): Promise<boolean> => {
+    if (await map.evaluate<boolean>('document.hasFocus()')) return true;
+    await page.locator('.tab .label-name', { hasText: inKorean('Course Map') }).click();
+    return false;
+  };
+  await until(() => 'the course map does not get the focus', hasFocus, 1000);
   return map;
 }
