@@ -202,6 +202,17 @@ describe.concurrent('a release of the same name', () => {
     expect((await run(['app'], ['--prune', '--yes'])).end).toBe('ready');
   });
 
+  it('loses no object if the terminal can’t see its folder', async () => {
+    const first = createProject('unseen', chart('app', documents(shared, claim('unseen'))));
+    const second = createProject('seeing', chart('app', shared));
+    await first.run(['app']);
+    rmSync(first.root, { recursive: true });
+    const mountedPath = async (place: string) => (place.startsWith(second.root) ? place : undefined);
+    Object.assign(second.machine.files, { mountedPath });
+    const given = { paths: [{ path: path.join(second.root, 'app') }], namespace: 'unseen', valuesFiles: [] };
+    expect((await second.run([], ['--prune'], { given })).end).toMatch(/^failed: The release app was made from /);
+  });
+
   it('follows a chart that was moved', async () => {
     const { run, root } = createProject('moved', chart('app', shared));
     await run(['app']);

@@ -86,7 +86,7 @@ export class InputWatcher implements Disposable {
   }
 }
 
-/** False if a file has become executable, or is that no longer. That decides whether an image can start it. */
+/** True if only the mode has changed. The bit `x` does not count, because it decides whether a script starts. */
 function differsOnlyInRights(before: FileFacts, now: FileFacts): boolean {
   const changedBits = before.mode ^ now.mode;
   const hasSameContent = before.modifiedMs === now.modifiedMs && before.sizeBytes === now.sizeBytes;

@@ -59,7 +59,9 @@ export async function concernOfOtherRelease(
   const { files } = run.host.machine;
   const mounted = async (folder: string): Promise<string> => (await files.mountedPath?.(folder)) ?? folder;
   const isOtherFolder = async (recorded: string): Promise<boolean> => {
-    const folder = await mounted(recorded);
+    const folder = files.mountedPath ? await files.mountedPath(recorded) : recorded;
+    // The lab's terminal sees only the open folders, so one that it lacks may still exist.
+    if (folder === undefined) return true;
     const exists = (await files.stat(folder).catch(() => undefined)) !== undefined;
     return exists && !(await isSameFile(files, folder, prepared.source.folder));
   };
