@@ -108,7 +108,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { docker: 'src/tools/docker/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/tools/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'repo-server': 'src/add-ons/argo-cd/repo-server/main.ts' }, outdir: 'dist' },
-  { ...node, entryPoints: { run: 'src/tools/project/run/main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { run: 'src/project/run/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { why: 'src/tools/why/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { etcdctl: 'src/tools/etcdctl/main.ts' }, outdir: 'dist' },
   {

@@ -10,7 +10,7 @@ import {
   startReleaseThread,
 } from '../../src/editor/extension/editing/releases/release-thread.ts';
 import type { ChartSource } from '../../src/formats/messages/index.ts';
-import { planApply } from '../../src/tools/project/apply/index.ts';
+import { planApply } from '../../src/project/apply/index.ts';
 import { createNodeFiles } from '../../src/tools/shared/index.ts';
 import { buildProgram, startBuiltCluster } from './built-cluster.ts';
 import { helmHomes } from './helm.ts';

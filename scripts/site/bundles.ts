@@ -29,7 +29,7 @@ const extensionSwaps: Swaps = {
   'vscode-languageclient': './src/editor/web/language/client-state.ts',
   'vscode-languageclient/node': './src/editor/web/language/client-state.ts', // only the desktop's runtime asks for it
   './src/platform/real/running-labs.ts': './src/editor/web/lab/running-labs.ts',
-  './src/tools/project/trial/lab/node/lab-process.ts': './src/editor/web/lab/trial-lab.ts',
+  './src/project/trial/lab/node/lab-process.ts': './src/editor/web/lab/trial-lab.ts',
   './src/editor/extension/course/book/save-handbook.ts': './src/editor/web/save-handbook.ts',
 };
 

@@ -12,7 +12,7 @@ import { root } from '../../scripts/root.ts';
 import { needsGoProxy, needsNpmRegistry, needsPythonIndex } from '../support/registries.ts';
 import { needs, needsPrograms } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { filesOfApp, soundApps } from '../tools/project/trial/sample-apps.ts';
+import { filesOfApp, soundApps } from '../project/trial/sample-apps.ts';
 import { inTurns } from './sample.ts';
 
 const scratch = temporaryFolder();

@@ -15,7 +15,7 @@ import {
   grantAccess,
   prometheusLines,
 } from '../../src/editor/extension/views/monitoring/outside-monitoring.ts';
-import { sendManifest, targetIn } from '../../src/tools/project/apply/send/send-manifest.ts';
+import { sendManifest, targetIn } from '../../src/project/apply/send/send-manifest.ts';
 import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { builtInDashboards } from '../../src/editor/protocol/index.ts';
 import { dashboardOf } from '../editor/dashboard/small-prometheus.ts';

@@ -10,8 +10,8 @@ import { connectSession } from '../../src/editor/extension/cluster/connection/se
 import { runDrydock } from '../../src/editor/extension/runtime/cluster-process.ts';
 import { copyProjectFiles, readReference } from '../../src/editor/extension/course/project/project-files.ts';
 import { createScene } from '../../src/editor/extension/course/project/project-scene.ts';
-import { setCordon, trialLabel } from '../../src/tools/project/trial/disruptions/index.ts';
-import type { TrialReport } from '../../src/tools/project/trial/command/report.ts';
+import { setCordon, trialLabel } from '../../src/project/trial/disruptions/index.ts';
+import type { TrialReport } from '../../src/project/trial/command/report.ts';
 import { milestoneId } from '../../src/editor/lessons/index.ts';
 import { type KubernetesObject, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createHome, kubeconfigOf } from '../editor/extension/cluster/other-cluster/home.ts';

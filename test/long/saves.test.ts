@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
-import { bytesBelow, createSavedProject } from '../tools/project/images/many-saves.ts';
+import { bytesBelow, createSavedProject } from '../project/images/many-saves.ts';
 import { type LongLab, rest, startLab } from './lab.ts';
 import { asSoak } from './sample.ts';
 

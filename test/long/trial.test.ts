@@ -5,8 +5,8 @@ import { availableParallelism } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
 import { buildProgram, type Program } from '../support/program.ts';
-import { databaseOf, filesOfApp, ingressOf, soundApps, weakApps } from '../tools/project/trial/sample-apps.ts';
-import { expectToFail, expectToPass, tryApp } from '../tools/project/trial/trial-fixture.ts';
+import { databaseOf, filesOfApp, ingressOf, soundApps, weakApps } from '../project/trial/sample-apps.ts';
+import { expectToFail, expectToPass, tryApp } from '../project/trial/trial-fixture.ts';
 import { sampleOf, shareOf } from './sample.ts';
 
 const rounds = Number(process.env['ROUNDS'] ?? shareOf(2));

@@ -31,7 +31,7 @@ const mayUseNode = [
   'src/lab/jq/',
   'src/lab/terminal/',
   'src/tools/helm/node/',
-  'src/tools/project/trial/lab/node/',
+  'src/project/trial/lab/node/',
   'src/tools/remote/',
   'src/add-ons/argo-cd/repo-server/',
   'src/tools/in-container/',

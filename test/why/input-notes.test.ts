@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { inEnglish, message, say } from '../../src/base/index.ts';
 import type { ProjectSource } from '../../src/formats/messages/index.ts';
-import { judgeInputs, renderSource } from '../../src/tools/project/index.ts';
+import { judgeInputs, renderSource } from '../../src/project/index.ts';
 import { type NoteScope, withInputNotes } from '../../src/tools/why/input-notes.ts';
 import type { CauseId, FieldPath, Reason } from '../../src/why/index.ts';
 import { createFakeMachine } from '../tools/kubectl/fake-machine.ts';

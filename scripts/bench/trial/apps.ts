@@ -1,4 +1,4 @@
-import { databaseOf, filesOfApp, ingressOf, serviceOf } from '../../../test/tools/project/trial/sample-apps.ts';
+import { databaseOf, filesOfApp, ingressOf, serviceOf } from '../../../test/project/trial/sample-apps.ts';
 import type { WorkloadFacts } from './floor.ts';
 
 /** A project, what it declares, and what its trial must find. */

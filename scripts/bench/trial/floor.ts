@@ -1,6 +1,6 @@
 import { trialEndpointDelayMs } from '../../../src/base/index.ts';
-import { awayMs } from '../../../src/tools/project/trial/backing/callers.ts';
-import { calmMs } from '../../../src/tools/project/trial/scenarios/calm.ts';
+import { awayMs } from '../../../src/project/trial/backing/callers.ts';
+import { calmMs } from '../../../src/project/trial/scenarios/calm.ts';
 
 /** What a workload's manifest and program declare. */
 export interface WorkloadFacts {

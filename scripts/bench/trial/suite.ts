@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { TrialReport } from '../../../src/tools/project/trial/command/report.ts';
+import type { TrialReport } from '../../../src/project/trial/command/report.ts';
 import { buildProgram } from '../../../test/support/program.ts';
 import { addRuntime } from '../../lesson/runtimes.ts';
 import { costRow, middleOf, type Row } from '../row.ts';

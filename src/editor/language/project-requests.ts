@@ -1,7 +1,7 @@
 /** The requests about kustomizations and charts. With them, the extension host neither parses nor renders. */
 import type { InputNote, Origin, SourcePlace } from '../../formats/index.ts';
 import type { ProjectSource } from '../../formats/messages/index.ts';
-import type { BlamedObject, WantedFix } from '../../tools/project/index.ts';
+import type { BlamedObject, WantedFix } from '../../project/index.ts';
 import type { FieldPath, LiveField } from '../../why/index.ts';
 import type { ManifestHeader } from './documents/document.ts';
 import type { PlacedManifest } from './requests.ts';

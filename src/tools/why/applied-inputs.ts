@@ -20,7 +20,7 @@ export async function withAppliedInputs(
     async judge(applied, problems) {
       const { source, rendering } = (await renderings.ofSource(applied)) ?? {};
       if (source === undefined || rendering === undefined || 'failure' in rendering) return [];
-      const { judgeInputs } = await import('../project/index.ts');
+      const { judgeInputs } = await import('../../project/index.ts');
       return judgeInputs(machine.files, source, await rendering.trace(), problems);
     },
     show: async ({ file, line }) => `${await showPath(machine, file)}:${line}`,

@@ -6,7 +6,7 @@ import {
   type ProjectSource,
 } from '../../formats/messages/index.ts';
 import { type Kubectl, readAppliedSources } from '../kubectl/index.ts';
-import type { Rendering } from '../project/index.ts';
+import type { Rendering } from '../../project/index.ts';
 import { mountedSource } from '../shared/index.ts';
 
 /** A source as it is now, which may differ from what was applied. Its paths are those of the tool's files. */
@@ -34,7 +34,7 @@ export function createAppliedRenderings(kubectl: Pick<Kubectl, 'machine' | 'conf
   async function render(applied: ProjectSource): Promise<AppliedRendering | undefined> {
     const source = await mountedSource(files, applied);
     if (source === undefined) return undefined;
-    const { renderSource } = await import('../project/index.ts');
+    const { renderSource } = await import('../../project/index.ts');
     const rendering = await renderSource({ files }, source);
     if ('failure' in rendering) return { source, rendering };
     return { source, rendering: { ...rendering, trace: lazyLoad(rendering.trace) } };

@@ -15,7 +15,7 @@ import {
   type Reason,
   withExplainingInput,
 } from '../../why/index.ts';
-import type { BlamedObject, JudgedInput } from '../project/index.ts';
+import type { BlamedObject, JudgedInput } from '../../project/index.ts';
 import { type HiddenNamespaces, isHiddenNamespace } from './hidden-paths.ts';
 
 /** How the sources of the lab's objects are reached. */

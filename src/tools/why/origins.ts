@@ -2,7 +2,7 @@ import type { Message } from '../../base/index.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import { blamedFieldOf, blamesNoField, describeOrigin, liveFieldOf, type Reason } from '../../why/index.ts';
 import { type Kubectl, pathOf } from '../kubectl/index.ts';
-import type { LiveOrigin, Rendering } from '../project/index.ts';
+import type { LiveOrigin, Rendering } from '../../project/index.ts';
 import type { Machine } from '../shared/index.ts';
 import type { AppliedRenderings } from './applied-renderings.ts';
 
@@ -51,13 +51,13 @@ export async function findOrigin(
 
   const { apiVersion, kind, namespace = '', name } = blamed.object;
   const live = await api.get(pathOf(await mapper.ofKind(apiVersion, kind), namespace, name));
-  const { originOfLiveField } = await import('../project/index.ts');
+  const { originOfLiveField } = await import('../../project/index.ts');
   return originOfLiveField(await rendering.trace(), liveFieldOf(reason, blamed, live));
 }
 
 /** A path from the working folder, if it is below that. kustomize resolves links, such as /tmp on macOS. */
 export async function showPath({ files, workingFolder }: Machine, path: string): Promise<string> {
-  const { namesBelow } = await import('../project/index.ts');
+  const { namesBelow } = await import('../../project/index.ts');
   const realFolder = await files.realPath(workingFolder).catch(() => workingFolder);
   return (namesBelow(files, workingFolder, path) ?? namesBelow(files, realFolder, path))?.join('/') ?? path;
 }

@@ -26,8 +26,8 @@ async function explain(machine: Machine, renderings: AppliedRenderings, reason: 
   const { missingImage, object, writtenAs = object } = reason;
   if (missingImage === undefined) return reason;
   const { files, workingFolder, environment } = machine;
-  const { findRoot, listProjectFiles } = await import('../project/index.ts');
-  const { findDockerfile } = await import('../project/images/index.ts');
+  const { findRoot, listProjectFiles } = await import('../../project/index.ts');
+  const { findDockerfile } = await import('../../project/images/index.ts');
   const { source, rendering } = (await renderings.of(writtenAs)) ?? {};
   const objects = rendering === undefined || 'failure' in rendering ? undefined : rendering.objects;
   const applied = source && objects && { source, objects };

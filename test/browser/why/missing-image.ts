@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCommand, webviewWith } from '../../../scripts/browser.ts';
-import { starterManifests } from '../../../src/tools/project/run/sources/starter-manifests.ts';
+import { starterManifests } from '../../../src/project/find/starter-manifests.ts';
 import { inKorean as t } from '../../support/window/korean.ts';
 import { terminalOf } from '../../support/window/terminal-parts.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';

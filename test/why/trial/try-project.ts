@@ -4,11 +4,11 @@ import { expect } from 'vitest';
 import { inEnglish, say, type Translate, unifiedDiff } from '../../../src/base/index.ts';
 import type { Finding, FindingFix, ProjectSource, ScenarioKey } from '../../../src/formats/messages/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
-import { renderSource } from '../../../src/tools/project/index.ts';
-import { createExplainer, type Explain } from '../../../src/tools/project/trial/findings/explainer.ts';
+import { renderSource } from '../../../src/project/index.ts';
+import { createExplainer, type Explain } from '../../../src/project/trial/findings/explainer.ts';
 import { createNodeFiles, createNodeMachine } from '../../../src/tools/shared/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { tryObjects } from '../../tools/project/trial/scenario-fixture.ts';
+import { tryObjects } from '../../project/trial/scenario-fixture.ts';
 
 const computer = createNodeMachine();
 

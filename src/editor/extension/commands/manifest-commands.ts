@@ -7,7 +7,7 @@ import { columnForText, showDocument } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
 import { saveUnlessMisread } from '../ui/user-text.ts';
-import { createNamespace } from '../../../tools/project/apply/send/index.ts';
+import { createNamespace } from '../../../project/apply/send/index.ts';
 import { isOfLesson } from '../editing/documents/file-namespace.ts';
 import { fixAll } from '../editing/manifests/fix-all.ts';
 import { requireTrustFor } from '../editing/manifests/manifest-actions.ts';

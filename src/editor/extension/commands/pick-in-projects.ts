@@ -1,7 +1,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import type { ChartSource, ProjectSource } from '../../../formats/messages/index.ts';
-import { isSamePath } from '../../../tools/project/index.ts';
+import { isSamePath } from '../../../project/index.ts';
 import { type RenderedSource, targetName } from '../../language/index.ts';
 import type { ClusterSession } from '../cluster/connection/session.ts';
 import { lessonFolderOf } from '../editing/documents/file-namespace.ts';

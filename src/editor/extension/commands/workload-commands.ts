@@ -1,4 +1,4 @@
-import type { ReleaseName } from '../../../tools/project/index.ts';
+import type { ReleaseName } from '../../../project/index.ts';
 import { jobKinds, rolloutKinds } from '../../protocol/index.ts';
 import type { Commands } from '../command-ids.ts';
 import { refOfEntry } from '../editing/manifests/command-target.ts';

@@ -1,6 +1,6 @@
 import { readdir, readFile, readlink, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
-import type { ListedDisk } from '../../../tools/project/index.ts';
+import type { ListedDisk } from '../../../project/index.ts';
 
 /** The disk for `listProjectFiles`. The tools' own files block, which the extension host must not. */
 export const listedDisk: ListedDisk = {

@@ -2,7 +2,7 @@
 import type { Translate } from '../../../base/index.ts';
 import { decodeTextFile, type FileTool, toolOfFile } from '../../../formats/index.ts';
 import type { ProjectSource } from '../../../formats/messages/index.ts';
-import { nameOfPath, namesBelow } from '../../../tools/project/index.ts';
+import { nameOfPath, namesBelow } from '../../../project/index.ts';
 import type { Files } from '../../../tools/shared/index.ts';
 import { openChart } from '../chart/main.ts';
 import { findProblems } from '../checks/diagnostics.ts';

@@ -1,7 +1,7 @@
 /** What a rendering says about its inputs: why it has failed, or which of them did nothing. */
 import { say, type Translate } from '../../../base/index.ts';
 import type { InputNote, SourcePlace } from '../../../formats/index.ts';
-import { isSamePath } from '../../../tools/project/index.ts';
+import { isSamePath } from '../../../project/index.ts';
 import { describeInputNote } from '../../../why/index.ts';
 import { firstContentOf } from '../documents/lines.ts';
 import type { Problem } from '../problem.ts';

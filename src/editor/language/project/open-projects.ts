@@ -2,7 +2,7 @@ import { addTo, type Disposable, valueAtField } from '../../../base/index.ts';
 import { isKustomizationFile } from '../../../formats/index.ts';
 import type { ProjectSource } from '../../../formats/messages/index.ts';
 import { isJsonObject } from '../../../kubernetes/api/index.ts';
-import { comparablePath } from '../../../tools/project/index.ts';
+import { comparablePath } from '../../../project/index.ts';
 import type { Fix, Problem } from '../problem.ts';
 import type { TargetResult } from '../project-requests.ts';
 import type { DryRunParams } from '../requests.ts';

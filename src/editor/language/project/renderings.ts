@@ -1,7 +1,7 @@
 import { createMutex } from '../../../base/index.ts';
 import type { Origin } from '../../../formats/index.ts';
 import type { ProjectSource } from '../../../formats/messages/index.ts';
-import { comparablePath, isSamePath } from '../../../tools/project/index.ts';
+import { comparablePath, isSamePath } from '../../../project/index.ts';
 import type { DownloadParams, SourcesParams } from '../project-requests.ts';
 import type { PlainRendering, RenderedField } from '../tool-files/node/run-project-job.ts';
 import type { ToolJob, ToolResult } from '../tool-files/node/run-tool.ts';

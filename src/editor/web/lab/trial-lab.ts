@@ -1,9 +1,9 @@
-/** Takes the place of tools/project/trial/lab/node/lab-process.ts. */
+/** Takes the place of project/trial/lab/node/lab-process.ts. */
 import { mkdtemp, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { rm } from '../../../platform/real/systems/index.ts';
-import type { LabProcess } from '../../../tools/project/trial/lab/node/lab-process.ts';
+import type { LabProcess } from '../../../project/trial/lab/node/lab-process.ts';
 import { startTabLab } from './tab-labs.ts';
 
 /** Starts a trial's lab beside the user's, in this thread. Its folder is temporary, so the browser stores none of it. */

@@ -26,11 +26,11 @@ interface ToolPort {
 type Tool = (machine: DockerMachine, args: readonly string[], disposables: DisposableStore) => Promise<number>;
 
 const loadMinikube = () => import('../../../tools/minikube/index.ts');
-const loadRun = () => import('../../../tools/project/run/index.ts');
+const loadRun = () => import('../../../project/run/index.ts');
 
 /** On the site, no thread or process ends with a killed command. So its end must stop the trial and its lab. */
 const runTrial: Tool = async (machine, args, disposables) => {
-  const { createTrialLabStarter, trialCommand } = await import('../../../tools/project/trial/index.ts');
+  const { createTrialLabStarter, trialCommand } = await import('../../../project/trial/index.ts');
   const onInterrupt: DockerMachine['onInterrupt'] = (run) => {
     disposables.add(toDisposable(run));
     return machine.onInterrupt(run);

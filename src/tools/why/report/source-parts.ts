@@ -68,7 +68,7 @@ async function filesOf(
   }
   if (source.type !== 'chart') return [];
 
-  const { indexOfLive } = await import('../../project/index.ts');
+  const { indexOfLive } = await import('../../../project/index.ts');
   const traced = 'failure' in rendering ? [] : (await rendering.trace()).objects;
   const objects = traced.map(({ object }) => object);
   const templates = items.flatMap((item): readonly SourceFile[] => {

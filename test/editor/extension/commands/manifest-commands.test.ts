@@ -13,7 +13,7 @@ import { createApplyProblems } from '../../../../src/editor/extension/editing/ma
 import { createManifestActions } from '../../../../src/editor/extension/editing/manifests/manifest-actions.ts';
 import { createRefusedManifests } from '../../../../src/editor/extension/editing/manifests/refused-manifests.ts';
 import { type Answer, answerQuestionsWith, type Question } from '../../../../src/editor/extension/ui/ask.ts';
-import { checkReplacement, recreate, recreationFrom } from '../../../../src/tools/project/apply/send/recreate.ts';
+import { checkReplacement, recreate, recreationFrom } from '../../../../src/project/apply/send/recreate.ts';
 import { createLanguageWorkspace, type FieldProblem } from '../../../../src/editor/language/index.ts';
 import { loadApiSchema } from '../../../../src/editor/language/schema/api-schema.ts';
 import { createTextFile } from '../../../../src/editor/language/text-file.ts';

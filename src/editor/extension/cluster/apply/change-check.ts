@@ -8,7 +8,7 @@ import type { Clock } from '../../../../platform/index.ts';
 import type { FieldPath } from '../../../../why/index.ts';
 import { findDefinitions, type ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
-import { keepBuiltImages } from '../../../../tools/project/apply/send/index.ts';
+import { keepBuiltImages } from '../../../../project/apply/send/index.ts';
 import { annotatedManifestOf, hasUnappliedChanges, withLiveValues } from './unapplied-changes.ts';
 
 /** A manifest and its object. */

@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
-import { type AddOn, addOnOfKind, installAddOn } from '../../../../tools/project/apply/index.ts';
+import { type AddOn, addOnOfKind, installAddOn } from '../../../../project/apply/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 
 type Kind = Pick<ObjectRef, 'apiVersion' | 'kind'>;

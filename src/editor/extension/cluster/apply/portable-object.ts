@@ -1,6 +1,6 @@
 import { type JsonObject, placeholderPrefix } from '../../../../base/index.ts';
 import { isJsonObject, type KubernetesObject, type PodSpec, type Service } from '../../../../kubernetes/api/index.ts';
-import { mapFields } from '../../../../tools/project/apply/send/index.ts';
+import { mapFields } from '../../../../project/apply/send/index.ts';
 import { asNew } from '../../../../why/index.ts';
 import { labGroup } from '../connection/discovery.ts';
 

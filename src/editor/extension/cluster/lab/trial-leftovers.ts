@@ -1,6 +1,6 @@
 import { resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../../kubernetes/client/index.ts';
-import { setCordon, trialLabel } from '../../../../tools/project/index.ts';
+import { setCordon, trialLabel } from '../../../../project/index.ts';
 
 /** Deletes the pods of trials, and uncordons their nodes. A cordon of the user's stays. */
 export async function removeTrialLeftovers(client: Client): Promise<void> {

@@ -4,7 +4,7 @@ import { hasReason, type KubernetesObject, type StatefulSet, StatusError } from 
 import { type LessonState, type LessonStep, readSceneManifests } from '../../../lessons/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { ChangeCheck } from '../../cluster/apply/change-check.ts';
-import { sendManifest, type Target } from '../../../../tools/project/apply/send/index.ts';
+import { sendManifest, type Target } from '../../../../project/apply/send/index.ts';
 import { type DriftedFile, findDrift } from '../project/drift.ts';
 
 /** What `UnappliedFiles` reads. Paths are relative to the lesson's folder. */

@@ -1,6 +1,6 @@
 import { message } from '../../../../base/index.ts';
 import { type Pod, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { drainNode, isServing, setCordon } from '../../../../tools/project/trial/disruptions/index.ts';
+import { drainNode, isServing, setCordon } from '../../../../project/trial/disruptions/index.ts';
 import { TrialFailure, type TrialRun } from './trial-run.ts';
 
 /**

@@ -7,7 +7,7 @@ import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { byLesson, milestoneId, readSceneManifests } from '../../../lessons/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { runtime } from '../../runtime/runtime.ts';
-import { sendManifest, wasAppliedFrom } from '../../../../tools/project/apply/send/index.ts';
+import { sendManifest, wasAppliedFrom } from '../../../../project/apply/send/index.ts';
 import { readReference, supplyFile, withdrawFiles } from './project-files.ts';
 
 interface SupplyOptions {

@@ -8,8 +8,8 @@ import type { LabSession } from '../../cluster/connection/session.ts';
 import { clientWithCommand } from '../scene/lesson-scene.ts';
 import { PodStops } from './pod-stops.ts';
 import { chooseCause, isStuck, readReasons, type Suspects } from './trial-cause.ts';
-import { isServing, trialLabel, wantedPodsOf } from '../../../../tools/project/trial/disruptions/index.ts';
-import { sendRequests } from '../../../../tools/project/trial/traffic/index.ts';
+import { isServing, trialLabel, wantedPodsOf } from '../../../../project/trial/disruptions/index.ts';
+import { sendRequests } from '../../../../project/trial/traffic/index.ts';
 import { createPodRunner } from '../../cluster/connection/run-command.ts';
 
 export interface TrialOptions {

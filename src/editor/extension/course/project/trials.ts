@@ -1,7 +1,7 @@
 import { type Message, message, messageOf } from '../../../../base/index.ts';
 import { type Container, type Deployment, type Pod, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { isPermanent } from '../../../../why/index.ts';
-import { isServing } from '../../../../tools/project/trial/disruptions/index.ts';
+import { isServing } from '../../../../project/trial/disruptions/index.ts';
 import type { TrialName, TrialReport } from '../../../lessons/index.ts';
 import { drainNodes } from './drain-nodes.ts';
 import { chooseCause } from './trial-cause.ts';

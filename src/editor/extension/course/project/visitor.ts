@@ -9,7 +9,7 @@ import {
   startTraffic,
   type Traffic,
   type TrafficTarget,
-} from '../../../../tools/project/trial/traffic/index.ts';
+} from '../../../../project/trial/traffic/index.ts';
 import type { PodStops } from './pod-stops.ts';
 import { type Advice, TrialFailure, type TrialRun, TrialTimeout } from './trial-run.ts';
 

@@ -35,7 +35,7 @@ import { repairMembers } from '../../cluster/break/etcd-members.ts';
 import { findResource, labGroup } from '../../cluster/connection/discovery.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { installKind } from '../../cluster/apply/install-kind.ts';
-import { sendManifest } from '../../../../tools/project/apply/send/index.ts';
+import { sendManifest } from '../../../../project/apply/send/index.ts';
 import { convertWorkload } from './migrations/convert-workload.ts';
 import { relabelNamespace } from './migrations/relabel-namespace.ts';
 import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-control-planes.ts';

@@ -11,7 +11,7 @@ import { createClient, unlessGone } from '../../../../kubernetes/client/index.ts
 import { readYamlStream } from '../../../../formats/index.ts';
 import type { WelcomeApp } from '../../../protocol/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
-import { sendManifest, type Target, wasAppliedFrom } from '../../../../tools/project/apply/send/index.ts';
+import { sendManifest, type Target, wasAppliedFrom } from '../../../../project/apply/send/index.ts';
 import { sayWhy } from '../../ui/translate-health.ts';
 import type { Reasons } from '../../views/why/reasons.ts';
 

@@ -17,8 +17,8 @@ import type {
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { namespaceOfFile } from '../documents/file-namespace.ts';
-import { refusalsOf } from '../../../../tools/project/apply/send/index.ts';
-import { sendManifest, targetIn } from '../../../../tools/project/apply/send/index.ts';
+import { refusalsOf } from '../../../../project/apply/send/index.ts';
+import { sendManifest, targetIn } from '../../../../project/apply/send/index.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { readSmallFile } from '../../ui/user-text.ts';

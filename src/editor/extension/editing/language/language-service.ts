@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../../base/index.ts';
 import type { ProjectSource } from '../../../../formats/messages/index.ts';
-import type { JudgedInput, LiveOrigin, ProvenFix } from '../../../../tools/project/index.ts';
+import type { JudgedInput, LiveOrigin, ProvenFix } from '../../../../project/index.ts';
 import type { FieldChange } from '../../../../why/index.ts';
 import {
   type ChangeResult,

@@ -10,7 +10,7 @@ import {
   type WriteOptions,
   writePlan,
   type Written,
-} from '../../../../tools/project/apply/index.ts';
+} from '../../../../project/apply/index.ts';
 import { installKind, missingAddOn } from '../../cluster/apply/install-kind.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { type Action, agrees, type Choice } from '../../ui/ask.ts';

@@ -5,7 +5,7 @@ import { toVsCodeRange } from '../language/language-service.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';
 import { tell } from '../../ui/short-notices.ts';
 import { canFixAll } from './fix-all.ts';
-import type { SentManifest } from '../../../../tools/project/apply/send/index.ts';
+import type { SentManifest } from '../../../../project/apply/send/index.ts';
 import { showError, showWarning } from '../../ui/notifications.ts';
 import { showDocument } from '../../ui/editor-column.ts';
 

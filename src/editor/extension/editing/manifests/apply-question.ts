@@ -20,7 +20,7 @@ import {
   refusalHeadline,
   type RefusedStep,
   type Step,
-} from '../../../../tools/project/apply/index.ts';
+} from '../../../../project/apply/index.ts';
 import type { ExplainedProblem } from '../../../language/index.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';
 import type { LanguageService } from '../language/language-service.ts';

@@ -1,5 +1,5 @@
-import type { ApplyPlan, WriteOptions } from '../../../../tools/project/apply/index.ts';
-import type { Recreation } from '../../../../tools/project/apply/send/index.ts';
+import type { ApplyPlan, WriteOptions } from '../../../../project/apply/index.ts';
+import type { Recreation } from '../../../../project/apply/send/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { Action } from '../../ui/ask.ts';
 import type { LanguageService } from '../language/language-service.ts';

@@ -4,8 +4,8 @@ import { isRecordOf, type ProjectSource, resourceOfRecord } from '../../../../fo
 import { apiVersionOf, hasReason, type KubernetesObject, type ObjectRef } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { isAsRecorded } from '../../../../tools/kubectl/index.ts';
-import { describeDeleteLosses, inWriteOrder } from '../../../../tools/project/apply/index.ts';
-import { readUnseen } from '../../../../tools/project/apply/send/index.ts';
+import { describeDeleteLosses, inWriteOrder } from '../../../../project/apply/index.ts';
+import { readUnseen } from '../../../../project/apply/send/index.ts';
 import { type ClusterSession, nameIn } from '../../cluster/connection/session.ts';
 import { afterAsking } from '../../cluster/other-cluster/confirm.ts';
 import { t } from '../../ui/l10n.ts';

@@ -1,4 +1,4 @@
-import { problemsIn } from '../../../../tools/project/apply/send/index.ts';
+import { problemsIn } from '../../../../project/apply/send/index.ts';
 import type { ExplainedProblem } from '../../../language/index.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import { type FieldPlace, placeOfField } from '../targets/place-of-field.ts';

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { sayError } from '../../../../base/index.ts';
 import { annotationLastApplied, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
-import { createSecretHider, dryRunAll, type SecretHider, type Step } from '../../../../tools/project/apply/index.ts';
+import { createSecretHider, dryRunAll, type SecretHider, type Step } from '../../../../project/apply/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { t } from '../../ui/l10n.ts';
 import type { LanguageService } from '../language/language-service.ts';

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { type ObjectRef, splitApiVersion } from '../../../../kubernetes/api/index.ts';
-import { isSamePath } from '../../../../tools/project/index.ts';
+import { isSamePath } from '../../../../project/index.ts';
 import type { PlacedManifest } from '../../../language/index.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import { openDocumentOf } from '../../ui/documents.ts';

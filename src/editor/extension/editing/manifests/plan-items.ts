@@ -1,4 +1,4 @@
-import type { PlanItem } from '../../../../tools/project/apply/index.ts';
+import type { PlanItem } from '../../../../project/apply/index.ts';
 import { t } from '../../ui/l10n.ts';
 import { givenNamespace } from '../documents/manifest-ref.ts';
 import type { ManifestInFile } from './manifest-in-file.ts';

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { mapConcurrently } from '../../../../base/index.ts';
 import type { ChartSource } from '../../../../formats/messages/index.ts';
 import { hasReason, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { releaseOwning } from '../../../../tools/project/index.ts';
+import { releaseOwning } from '../../../../project/index.ts';
 import type { ClusterSession, OtherCluster } from '../../cluster/connection/session.ts';
 import { commandLine } from '../../cluster/other-cluster/command-line.ts';
 import { t } from '../../ui/l10n.ts';

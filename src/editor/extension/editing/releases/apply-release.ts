@@ -3,7 +3,7 @@ import { jsonEqual, MessageError, say, shortText } from '../../../../base/index.
 import { type AppliedFile, appliedFilesPath, limitAppliedFiles } from '../../../../formats/messages/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
 import { recordOf } from '../../../../tools/kubectl/index.ts';
-import type { ApplyPlan } from '../../../../tools/project/apply/index.ts';
+import type { ApplyPlan } from '../../../../project/apply/index.ts';
 import {
   concernOfOrigin,
   concernsOfRelease,
@@ -13,7 +13,7 @@ import {
   type PreparedRelease,
   type ReleaseConcern,
   refusalOfRelease,
-} from '../../../../tools/project/index.ts';
+} from '../../../../project/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { Action } from '../../ui/ask.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';

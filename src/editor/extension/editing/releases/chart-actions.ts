@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { say } from '../../../../base/index.ts';
 import type { ChartSource } from '../../../../formats/messages/index.ts';
 import { refKey } from '../../../../kubernetes/api/index.ts';
-import { listObjects, type ReleaseObject } from '../../../../tools/project/index.ts';
+import { listObjects, type ReleaseObject } from '../../../../project/index.ts';
 import { createNodeFiles } from '../../../../tools/shared/index.ts';
 import { targetName } from '../../../language/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';

@@ -2,7 +2,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import type { ChartSource } from '../../../../formats/messages/index.ts';
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
-import { type ReleaseObject, withTexts } from '../../../../tools/project/index.ts';
+import { type ReleaseObject, withTexts } from '../../../../project/index.ts';
 import { createNodeFiles } from '../../../../tools/shared/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { t } from '../../ui/l10n.ts';

@@ -1,6 +1,6 @@
 /** What the extension and the releases' thread say to each other. The thread has no file and no credential of its own. */
 import type { Message } from '../../../../base/index.ts';
-import type { releaseJobs } from '../../../../tools/project/release/index.ts';
+import type { releaseJobs } from '../../../../project/release/index.ts';
 import type { Files } from '../../../../tools/shared/index.ts';
 import type { HttpsTransport } from '../../cluster/connection/https-transport.ts';
 

@@ -8,7 +8,7 @@ import {
 } from '../../../../base/index.ts';
 import { clusterOf, hintOf } from '../../../../tools/helm/index.ts';
 import { type ClientConfig, kubectlWith } from '../../../../tools/kubectl/index.ts';
-import { releaseJobs } from '../../../../tools/project/release/index.ts';
+import { releaseJobs } from '../../../../project/release/index.ts';
 import { createNodeMachine, emptyKubeconfig, type HttpClient, type Machine } from '../../../../tools/shared/index.ts';
 import type { FromThread, HostCalls, Job, Port, ToThread } from './messages.ts';
 

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { type KubernetesObject, type ObjectRef, resourceRefs, type Secret } from '../../../../kubernetes/api/index.ts';
 import type { Informer } from '../../../../kubernetes/client/index.ts';
 import type { ProjectSource } from '../../../../formats/messages/index.ts';
-import { ownObjects, releaseSelector, releasesOf } from '../../../../tools/project/index.ts';
+import { ownObjects, releaseSelector, releasesOf } from '../../../../project/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import { refOfFile } from '../documents/manifest-ref.ts';

@@ -2,7 +2,7 @@ import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { readManifestDocuments, toYaml } from '../../../../formats/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
-import { sendManifest, targetIn } from '../../../../tools/project/apply/send/index.ts';
+import { sendManifest, targetIn } from '../../../../project/apply/send/index.ts';
 import { proxyPath } from './prometheus-services.ts';
 
 /** The real programs that can use the lab. Each has an account in media/monitoring/outside.yaml. */

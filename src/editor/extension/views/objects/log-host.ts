@@ -1,7 +1,7 @@
 import type * as vscode from 'vscode';
 import { createDeferred, toDisposable } from '../../../../base/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
-import { followLogs, type LogFollower, type LogTarget } from '../../../../tools/project/logs/index.ts';
+import { followLogs, type LogFollower, type LogTarget } from '../../../../project/logs/index.ts';
 import {
   type LogEntry,
   type LogScope,

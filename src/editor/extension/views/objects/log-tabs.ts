@@ -1,5 +1,5 @@
 import { controllerOf, hasReason, type KubernetesObject, type ObjectRef } from '../../../../kubernetes/api/index.ts';
-import { isWorkloadKind, type LogTarget } from '../../../../tools/project/logs/index.ts';
+import { isWorkloadKind, type LogTarget } from '../../../../project/logs/index.ts';
 import type { Followed } from '../../cluster/connection/follow-session.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';

@@ -3,7 +3,7 @@ import { type Message, MessageError, message } from '../../../../base/index.ts';
 import { isPodReady, type Pod, resourceRefs, type Service } from '../../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../../kubernetes/client/index.ts';
 import { type Clock, pollUntil } from '../../../../platform/index.ts';
-import { describeRequest, startTraffic, type Traffic } from '../../../../tools/project/trial/traffic/index.ts';
+import { describeRequest, startTraffic, type Traffic } from '../../../../project/trial/traffic/index.ts';
 
 /** What a load sends. */
 export interface Load {

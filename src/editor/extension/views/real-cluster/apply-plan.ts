@@ -8,7 +8,7 @@ import type { ManifestInFile } from '../../editing/manifests/manifest-in-file.ts
 import type { Source } from './find-source.ts';
 import { type ImageBuild, planBuilds } from './image-builds.ts';
 import { toPortable } from '../../cluster/apply/portable-object.ts';
-import { containerImagesOf, podTemplateOf, withBuiltImages } from '../../../../tools/project/apply/send/index.ts';
+import { containerImagesOf, podTemplateOf, withBuiltImages } from '../../../../project/apply/send/index.ts';
 import type { Contents } from './read-project.ts';
 
 /** What a run on a real cluster will build and apply. The apply makes its own plan of the manifests. */

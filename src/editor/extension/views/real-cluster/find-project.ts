@@ -10,7 +10,7 @@ import {
   type ProjectFiles,
   sourcesIn,
   sourcesOfFile,
-} from '../../../../tools/project/index.ts';
+} from '../../../../project/index.ts';
 import { t } from '../../ui/l10n.ts';
 import { pathArgument } from './project-files.ts';
 

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { type KubernetesObject, type ObjectRef, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { parseProjectFile, type ProjectFiles } from '../../../../tools/project/index.ts';
+import { parseProjectFile, type ProjectFiles } from '../../../../project/index.ts';
 import { labelsAt, valueAt } from '../../../graph/index.ts';
 import type { ClusterSession, LabSession } from '../../cluster/connection/session.ts';
 import { appliedFileOf } from '../../editing/manifests/applied-files.ts';
@@ -14,7 +14,7 @@ import { findProject, type Project } from './find-project.ts';
 import { readHeldFolders } from '../../cluster/lab/folder-trust.ts';
 import { isInLesson, listOpenFolder } from './project-files.ts';
 import { manifestOfLive } from '../../cluster/apply/portable-object.ts';
-import { containerImagesOf, podTemplateOf } from '../../../../tools/project/apply/send/index.ts';
+import { containerImagesOf, podTemplateOf } from '../../../../project/apply/send/index.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
 import { isLocalFile } from '../../ui/local-files.ts';
 

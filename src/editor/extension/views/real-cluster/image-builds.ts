@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import { say } from '../../../../base/index.ts';
 import { builtImageName } from '../../../../formats/index.ts';
-import { type PairedImage, pairImages, type PickRecipe } from '../../../../tools/project/images/index.ts';
+import { type PairedImage, pairImages, type PickRecipe } from '../../../../project/images/index.ts';
 import { createNodeFiles } from '../../../../tools/shared/index.ts';
 import { t } from '../../ui/l10n.ts';
 import type { Source } from './find-source.ts';

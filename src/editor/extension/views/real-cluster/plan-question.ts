@@ -3,7 +3,7 @@ import { withoutControls } from '../../../../base/index.ts';
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
 import { commandText } from '../../../../formats/index.ts';
 import { platform } from '../../../../platform/real/systems/index.ts';
-import type { ApplyPlan } from '../../../../tools/project/apply/index.ts';
+import type { ApplyPlan } from '../../../../project/apply/index.ts';
 import type { ManifestInFile } from '../../editing/manifests/manifest-in-file.ts';
 import { isIn } from '../../cluster/other-cluster/contexts.ts';
 import { listUnsavedFiles } from '../terminal/unsaved-documents.ts';

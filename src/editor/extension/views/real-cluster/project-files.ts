@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { sayError } from '../../../../base/index.ts';
-import { listProjectFiles, type ProjectFiles } from '../../../../tools/project/index.ts';
+import { listProjectFiles, type ProjectFiles } from '../../../../project/index.ts';
 import { isOfLesson } from '../../editing/documents/file-namespace.ts';
 import { t } from '../../ui/l10n.ts';
 import { listedDisk } from '../../ui/listed-disk.ts';

@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { fieldsOf, textOf } from '../../../../base/index.ts';
 import { findOnPath } from '../../../../platform/real/systems/index.ts';
-import { buildArguments } from '../../../../tools/project/images/index.ts';
+import { buildArguments } from '../../../../project/images/index.ts';
 import { t } from '../../ui/l10n.ts';
 import type { ImageBuild } from './image-builds.ts';
 import type { LocalCluster } from './local-clusters.ts';

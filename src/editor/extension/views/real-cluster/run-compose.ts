@@ -11,7 +11,7 @@ import { showInformation } from '../../ui/notifications.ts';
 import type { ComposeProject } from './find-project.ts';
 import { dockerHostNote, unsavedNote } from './plan-question.ts';
 import { pathArgument } from './project-files.ts';
-import { parseProjectFile } from '../../../../tools/project/index.ts';
+import { parseProjectFile } from '../../../../project/index.ts';
 import { type Command, findRealProgram, realEnvironment } from './real-programs.ts';
 import { inRunTerminal } from './real-run.ts';
 import { dockerInstallUrl } from './setup-guide.ts';

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../../base/index.ts';
 import type { RunRequest } from '../../../../formats/messages/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
-import { repeatRuns } from '../../../../tools/project/run/index.ts';
+import { repeatRuns } from '../../../../project/run/index.ts';
 import { runtime } from '../../runtime/runtime.ts';
 import { t } from '../../ui/l10n.ts';
 import { hideErrorToasts } from '../../ui/notifications.ts';

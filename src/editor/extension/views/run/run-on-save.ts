@@ -2,7 +2,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore, shortText } from '../../../../base/index.ts';
 import type { RunOutcome, RunRequest, RunResult } from '../../../../formats/messages/index.ts';
-import { canonicalPath } from '../../../../tools/project/index.ts';
+import { canonicalPath } from '../../../../project/index.ts';
 import { isIn } from '../../cluster/other-cluster/contexts.ts';
 import { onSettingChange } from '../../settings.ts';
 import { type AfterPause, afterPause } from '../../ui/after-pause.ts';

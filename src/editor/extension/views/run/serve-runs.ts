@@ -1,6 +1,6 @@
 import { createDeferred, type Deferred } from '../../../../base/index.ts';
 import type { RunQuestion, RunRequest, TrialRequest } from '../../../../formats/messages/index.ts';
-import { createRunHost, runProject } from '../../../../tools/project/run/index.ts';
+import { createRunHost, runProject } from '../../../../project/run/index.ts';
 import { createNodeMachine } from '../../../../tools/shared/index.ts';
 import type { RunThread, RunThreadListener, Variables } from '../../runtime/run-thread.ts';
 
@@ -35,7 +35,7 @@ export function serveRuns({ onMessage: post, onCrash }: RunThreadListener, varia
   };
   const runTrial = async (request: TrialRequest): Promise<void> => {
     const options = begin();
-    const trials = await import('../../../../tools/project/trial/index.ts');
+    const trials = await import('../../../../project/trial/index.ts');
     const result = await trials.runTrial({ machine, startLab: trials.createTrialLabStarter(machine) }, request, {
       ...options,
       onEvent: (event) => post({ type: 'trial-event', event }),

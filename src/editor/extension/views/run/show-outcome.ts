@@ -12,7 +12,7 @@ import {
   type RunResult,
 } from '../../../../formats/messages/index.ts';
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
-import { describeForward } from '../../../../tools/project/run/index.ts';
+import { describeForward } from '../../../../project/run/index.ts';
 import { mayServePages } from '../../../../why/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { shownPath } from '../../editing/targets/target-names.ts';

@@ -1,6 +1,6 @@
 import { say } from '../../../../base/index.ts';
 import { apiVersionOf, type KubernetesObject, type ObjectRef } from '../../../../kubernetes/api/index.ts';
-import { revisionInSecret } from '../../../../tools/project/index.ts';
+import { revisionInSecret } from '../../../../project/index.ts';
 import { viewedResources } from '../../../../why/index.ts';
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import { gapText } from './other-cluster-lines.ts';

@@ -1,7 +1,7 @@
 /** Helm releases in the tree. Their lines come from the labels of their Secrets, and the rest follows when it is read. */
 import { say } from '../../../../base/index.ts';
 import { type KubernetesObject, type ObjectRef, refKey, splitApiVersion } from '../../../../kubernetes/api/index.ts';
-import { lastRevisionsIn, type ReleaseName, revisionInSecret } from '../../../../tools/project/index.ts';
+import { lastRevisionsIn, type ReleaseName, revisionInSecret } from '../../../../project/index.ts';
 import type { Reason } from '../../../../why/index.ts';
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import { isWhole } from '../../cluster/connection/session.ts';

@@ -1,6 +1,6 @@
 import { createMutex, messageOf } from '../../../../base/index.ts';
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
-import { revisionInSecret } from '../../../../tools/project/index.ts';
+import { revisionInSecret } from '../../../../project/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { RunReleaseJob } from '../../editing/releases/release-thread.ts';
 import type { TreeSource } from './tree-entry.ts';

@@ -1,6 +1,6 @@
 import type { Translate } from '../../../../base/index.ts';
 import type { KubernetesObject, ObjectRef } from '../../../../kubernetes/api/index.ts';
-import type { ReleaseName, RevisionSummary } from '../../../../tools/project/index.ts';
+import type { ReleaseName, RevisionSummary } from '../../../../project/index.ts';
 import type { Health, Reason } from '../../../../why/index.ts';
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import type { OtherCluster } from '../../cluster/connection/session.ts';

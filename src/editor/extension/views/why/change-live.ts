@@ -2,7 +2,7 @@ import { clientSideManager, hasReason, type ObjectRef } from '../../../../kubern
 import { asNew, type FieldChange, needsNewObject, withChanges } from '../../../../why/index.ts';
 import { asAppliedChange } from '../../../../tools/kubectl/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
-import { recreate, type Recreation } from '../../../../tools/project/apply/send/index.ts';
+import { recreate, type Recreation } from '../../../../project/apply/send/index.ts';
 
 /** Finalizers are not written by people, but added by programs. */
 export const isWritten = (changes: readonly FieldChange[]): boolean =>

@@ -10,7 +10,7 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { withLastApplied } from '../../../../tools/kubectl/index.ts';
-import { type ChangedObject, isSamePath, type ProvenFix } from '../../../../tools/project/index.ts';
+import { type ChangedObject, isSamePath, type ProvenFix } from '../../../../project/index.ts';
 import {
   differingSpan,
   type FieldChange,

@@ -4,7 +4,7 @@ import type { SourcePlace } from '../../../../formats/index.ts';
 import type { ProjectSource } from '../../../../formats/messages/index.ts';
 import { refKey } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
-import type { LiveOrigin } from '../../../../tools/project/index.ts';
+import type { LiveOrigin } from '../../../../project/index.ts';
 import { blamedObjectOf, type HiddenNamespaces, type InputSources } from '../../../../tools/why/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
 import {

@@ -8,12 +8,7 @@ import { placeOf } from '../../cluster/other-cluster/confirm.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation, showWarning } from '../../ui/notifications.ts';
 import type { Reporter } from '../../ui/report-errors.ts';
-import {
-  finishRecreation,
-  recreate,
-  type Recreation,
-  StillDeleting,
-} from '../../../../tools/project/apply/send/index.ts';
+import { finishRecreation, recreate, type Recreation, StillDeleting } from '../../../../project/apply/send/index.ts';
 import { showDocument } from '../../ui/editor-column.ts';
 
 interface Surroundings extends Pick<Reporter, 'complain'> {

@@ -1,8 +1,8 @@
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import { appliedSourceOf } from '../../../../formats/messages/index.ts';
-import { findDockerfile } from '../../../../tools/project/images/index.ts';
-import { listProjectFiles } from '../../../../tools/project/index.ts';
+import { findDockerfile } from '../../../../project/images/index.ts';
+import { listProjectFiles } from '../../../../project/index.ts';
 import { createNodeFiles } from '../../../../tools/shared/index.ts';
 import type { ImageDockerfile, Reason } from '../../../../why/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';

@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
-import type { ReleaseName } from '../../../../tools/project/index.ts';
+import type { ReleaseName } from '../../../../project/index.ts';
 import type { LanguageService } from '../../editing/language/language-service.ts';
 import type { RunReleaseJob } from '../../editing/releases/release-thread.ts';
 import type { Texts } from '../../ui/read-only-texts.ts';

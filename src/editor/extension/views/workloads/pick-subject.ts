@@ -6,7 +6,7 @@ import {
   type KubernetesList,
   resourceRefs,
 } from '../../../../kubernetes/api/index.ts';
-import { lastRevisionsIn, releaseSelector } from '../../../../tools/project/index.ts';
+import { lastRevisionsIn, releaseSelector } from '../../../../project/index.ts';
 import { rolloutKinds } from '../../../protocol/index.ts';
 import { onlyMetadata } from '../../cluster/connection/bounded-watches.ts';
 import { findResource, type ServedResource } from '../../cluster/connection/discovery.ts';

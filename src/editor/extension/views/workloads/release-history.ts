@@ -1,6 +1,6 @@
 import { appliedFilesPath } from '../../../../formats/messages/index.ts';
 import { withoutSource } from '../../../../tools/helm/index.ts';
-import { listObjects, type ReleaseName } from '../../../../tools/project/index.ts';
+import { listObjects, type ReleaseName } from '../../../../project/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { commandLine } from '../../cluster/other-cluster/command-line.ts';
 import { sayDeleteLosses } from '../../editing/manifests/delete-manifests.ts';

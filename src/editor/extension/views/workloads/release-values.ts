@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import { secretMask } from '../../../../base/index.ts';
-import type { ReleaseName } from '../../../../tools/project/index.ts';
+import type { ReleaseName } from '../../../../project/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { commandLine } from '../../cluster/other-cluster/command-line.ts';
 import { editorColumn } from '../../ui/editor-column.ts';

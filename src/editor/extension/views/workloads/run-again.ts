@@ -9,7 +9,7 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { ignoring, unlessGone } from '../../../../kubernetes/client/index.ts';
 import { manualJobOf } from '../../../../tools/kubectl/index.ts';
-import { checkReplacement, type Recreation } from '../../../../tools/project/apply/send/index.ts';
+import { checkReplacement, type Recreation } from '../../../../project/apply/send/index.ts';
 import { asNew } from '../../../../why/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { commandLine } from '../../cluster/other-cluster/command-line.ts';

@@ -7,7 +7,7 @@ import {
   type KubernetesObject,
   trackedBy,
 } from '../../../../kubernetes/api/index.ts';
-import { releaseOwning } from '../../../../tools/project/index.ts';
+import { releaseOwning } from '../../../../project/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { t } from '../../ui/l10n.ts';
 import type { HistorySubject } from './history.ts';

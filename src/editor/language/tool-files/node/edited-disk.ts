@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { withTexts } from '../../../../tools/project/index.ts';
+import { withTexts } from '../../../../project/index.ts';
 import { createNodeFiles, type Files } from '../../../../tools/shared/index.ts';
 
 const fileMebibytesMax = 8;

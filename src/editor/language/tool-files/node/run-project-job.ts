@@ -24,7 +24,7 @@ import {
   skippedFolderAround,
   sourcesIn,
   sourcesOfFile,
-} from '../../../../tools/project/index.ts';
+} from '../../../../project/index.ts';
 import type { Files } from '../../../../tools/shared/index.ts';
 import type { FieldPath } from '../../../../why/index.ts';
 import {

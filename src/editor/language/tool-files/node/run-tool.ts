@@ -3,7 +3,7 @@ import path from 'node:path';
 import { messageOf } from '../../../../base/index.ts';
 import type { FileTool } from '../../../../formats/index.ts';
 import { checkComposeFile } from '../../../../tools/docker/index.ts';
-import { renderSource } from '../../../../tools/project/index.ts';
+import { renderSource } from '../../../../project/index.ts';
 import type { FileFailure } from '../../../../tools/shared/index.ts';
 import { openEditedDisk } from './edited-disk.ts';
 import { type ProjectJob, type ProjectResult, runProjectJob } from './run-project-job.ts';

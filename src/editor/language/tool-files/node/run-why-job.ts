@@ -9,7 +9,7 @@ import {
   type ProvenFix,
   renderSource,
   sourcesOfFile,
-} from '../../../../tools/project/index.ts';
+} from '../../../../project/index.ts';
 import type { FixParams, InputsParams, LiveOriginParams } from '../../project-requests.ts';
 import { openEditedDisk } from './edited-disk.ts';
 import { namesAsOpened } from './run-project-job.ts';

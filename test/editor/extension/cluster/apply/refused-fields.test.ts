@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { newInvalidError, newStatusError, notSupported, required } from '../../../../../src/kubernetes/api/index.ts';
-import { fieldsOf } from '../../../../../src/tools/project/apply/send/refused-fields.ts';
+import { fieldsOf } from '../../../../../src/project/apply/send/refused-fields.ts';
 
 describe('the fields that a refusal is about', () => {
   it('come from the causes of Invalid', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { type KubernetesObject, resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
 import type { ServedResource } from '../../../../../src/editor/extension/cluster/connection/discovery.ts';
 import { type ClusterSession, isWhole } from '../../../../../src/editor/extension/cluster/connection/session.ts';
-import { sendManifest, targetIn } from '../../../../../src/tools/project/apply/send/send-manifest.ts';
+import { sendManifest, targetIn } from '../../../../../src/project/apply/send/send-manifest.ts';
 import { createLogin } from '../../../../../src/editor/extension/cluster/other-cluster/login.ts';
 import {
   connectOther,

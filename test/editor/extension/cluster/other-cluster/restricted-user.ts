@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../../../../src/kubernetes/api/index.ts';
-import { sendManifest, targetIn } from '../../../../../src/tools/project/apply/send/send-manifest.ts';
+import { sendManifest, targetIn } from '../../../../../src/project/apply/send/send-manifest.ts';
 import type { ClusterSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
 
 /** Makes the namespace `team`, and returns the token of a user who may use only its pods, Deployments and Services. */

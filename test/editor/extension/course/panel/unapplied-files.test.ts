@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { UnappliedFiles } from '../../../../../src/editor/extension/course/panel/unapplied-files.ts';
-import { sendManifest } from '../../../../../src/tools/project/apply/send/send-manifest.ts';
+import { sendManifest } from '../../../../../src/project/apply/send/send-manifest.ts';
 import type { LessonState } from '../../../../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
 import { startNodeLab } from '../../../../lab/cluster/node-config/harness.ts';

@@ -2,7 +2,7 @@
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { connectSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
 import { createLanguageAnswers } from '../../../../../src/editor/extension/editing/language/language-answers.ts';
-import { createNamespace } from '../../../../../src/tools/project/apply/send/create-namespace.ts';
+import { createNamespace } from '../../../../../src/project/apply/send/create-namespace.ts';
 import type { ChosenCluster } from '../../../../../src/editor/extension/cluster/other-cluster/chosen-cluster.ts';
 import { resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
 import { startLabServer } from '../../cluster/other-cluster/lab-server.ts';

@@ -19,7 +19,7 @@ import { loadApiSchema } from '../../../../../src/editor/language/schema/api-sch
 import { createTextFile } from '../../../../../src/editor/language/text-file.ts';
 import type { ChartSource } from '../../../../../src/formats/messages/index.ts';
 import { unlessGone } from '../../../../../src/kubernetes/client/index.ts';
-import type { ProvenFix } from '../../../../../src/tools/project/index.ts';
+import type { ProvenFix } from '../../../../../src/project/index.ts';
 import { createNodeFiles } from '../../../../../src/tools/shared/index.ts';
 import { runHere } from '../../../../support/run-here.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';

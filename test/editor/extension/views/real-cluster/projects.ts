@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { setFolderNamespace } from '../../../../../src/editor/extension/editing/documents/file-namespace.ts';
-import { sendManifest, targetIn } from '../../../../../src/tools/project/apply/send/send-manifest.ts';
+import { sendManifest, targetIn } from '../../../../../src/project/apply/send/send-manifest.ts';
 import { forwardToBrowser } from '../../../../../src/editor/extension/views/objects/forward-to-browser.ts';
 import { createForwards } from '../../../../../src/editor/extension/views/objects/port-forward-menu.ts';
 import {

@@ -6,7 +6,7 @@ import { type ClusterSession, connectSession } from '../../../../../src/editor/e
 import { guard } from '../../../../../src/editor/extension/cluster/other-cluster/write-guard.ts';
 import { applyFix } from '../../../../../src/editor/extension/views/why/apply-fix.ts';
 import { changeLive } from '../../../../../src/editor/extension/views/why/change-live.ts';
-import { recreate, StillDeleting } from '../../../../../src/tools/project/apply/send/recreate.ts';
+import { recreate, StillDeleting } from '../../../../../src/project/apply/send/recreate.ts';
 import { Recreations } from '../../../../../src/editor/extension/views/why/recreations.ts';
 import { newStatusError, resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../../src/kubernetes/client/index.ts';

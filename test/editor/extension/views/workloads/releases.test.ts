@@ -12,7 +12,7 @@ import { readReleaseHistory } from '../../../../../src/editor/extension/views/wo
 import { showValues } from '../../../../../src/editor/extension/views/workloads/release-values.ts';
 import { runAgain } from '../../../../../src/editor/extension/views/workloads/run-again.ts';
 import { showHistory } from '../../../../../src/editor/extension/views/workloads/show-history.ts';
-import { recreate } from '../../../../../src/tools/project/apply/send/index.ts';
+import { recreate } from '../../../../../src/project/apply/send/index.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { open } from '../../cluster/other-cluster/any-server.ts';
 import { runJob } from '../../editing/releases/run-job.ts';

@@ -1,0 +1,64 @@
+import { listOf } from '../../base/index.ts';
+import { parseProjectSource, type ProjectSource, ProtocolError } from '../../formats/messages/index.ts';
+import type { Files } from '../../tools/shared/index.ts';
+import { isSamePath, relativePath } from '../files/paths.ts';
+import type { ProjectFiles } from '../files/project-files.ts';
+import type { RunMemory } from '../clusters/run-memory.ts';
+import { type Candidates, isSameSource } from './candidates.ts';
+
+const topic = 'sources';
+
+/** Stores the answer for a folder. Supplied values may be secrets, and the release has them. */
+export function rememberSources(
+  { files, memory }: { readonly files: Files; readonly memory: RunMemory },
+  folder: string,
+  sources: readonly ProjectSource[],
+): Promise<void> {
+  const stored = sources
+    .map((source) => (source.type === 'chart' ? { ...source, values: undefined } : source))
+    .map((source) => withPaths(source, (path) => relativePath(files, folder, path)));
+  return memory.write(folder, topic, stored);
+}
+
+/** The answer for a folder as it was given. Empty if there is none, or if it has an unknown form. */
+export async function recallSources(
+  { files, memory }: { readonly files: Files; readonly memory: RunMemory },
+  folder: string,
+): Promise<readonly ProjectSource[]> {
+  const stored = listOf(await memory.read(folder, topic));
+  try {
+    return stored.map((source) => withPaths(parseProjectSource(source), (path) => files.resolve(folder, path)));
+  } catch (error) {
+    if (error instanceof ProtocolError) return [];
+    throw error;
+  }
+}
+
+/** A remembered source as it is today: a set of manifests has its present files. Undefined if it is gone. */
+export async function refreshSource(
+  files: Files,
+  listed: ProjectFiles,
+  { all }: Candidates,
+  source: ProjectSource,
+): Promise<ProjectSource | undefined> {
+  const existing = async (paths: readonly string[]): Promise<readonly string[]> => {
+    const facts = await Promise.all(paths.map((path) => files.stat(path)));
+    return paths.filter((_, at) => facts[at] !== undefined);
+  };
+  if (source.type === 'manifests') {
+    const left = await existing(source.files);
+    const [today, other] = all.filter((each) => isSameSource(each, { ...source, files: left }));
+    // Two sets: alternatives have appeared among its files.
+    return today === undefined || other !== undefined ? undefined : { ...today, namespace: source.namespace };
+  }
+  const wanted = source.type === 'chart' ? 'chart' : 'kustomize';
+  const valuesFiles = source.type === 'chart' ? source.valuesFiles : [];
+  const isThere = listed.files.some(({ type, folder }) => type === wanted && isSamePath(folder, source.folder));
+  return isThere && (await existing(valuesFiles)).length === valuesFiles.length ? source : undefined;
+}
+
+function withPaths(source: ProjectSource, convert: (path: string) => string): ProjectSource {
+  const folder = convert(source.folder);
+  if (source.type === 'chart') return { ...source, folder, valuesFiles: source.valuesFiles.map(convert) };
+  return source.type === 'manifests' ? { ...source, folder, files: source.files.map(convert) } : { ...source, folder };
+}

@@ -1,0 +1,118 @@
+/** Finds what a run would take away although it has not left the sources: builds, and objects of others. */
+import { type Message, message } from '../../base/index.ts';
+import { dockerNameOf, hasBuildSuffix, withoutBuildSuffix } from '../../formats/index.ts';
+import { isRecordOf, type ProjectSource } from '../../formats/messages/index.ts';
+import { appliedStampOf, recordOf } from '../../tools/kubectl/index.ts';
+import { mountedSource } from '../../tools/shared/index.ts';
+import { type PlanConcern, titleOfRef } from '../apply/index.ts';
+import { containerImagesOf } from '../apply/send/index.ts';
+import { isInFolder, isSameFile, withoutLinks } from '../files/paths.ts';
+import type { ProjectFiles } from '../files/project-files.ts';
+import type { PreparedRelease } from '../release/prepare-release.ts';
+import { listObjects } from '../release/release-concerns.ts';
+import { concernOfOrigin, findReleaseOrigin } from '../release/release-origin.ts';
+import { failRun, type Run } from '../run/run.ts';
+import { appFolderOf } from '../find/project-folders.ts';
+import { shownPath, typedName } from '../run/commands.ts';
+import { holdsOthers } from './leftovers.ts';
+import type { RunPlan } from './plan-run.ts';
+import { placeOfItem } from './refusals.ts';
+
+/** Ends the run if a build would give way to the bare image, which a registry hardly has. */
+export async function checkLostBuilds({ apply }: RunPlan, isPulled: (image: string) => boolean): Promise<void> {
+  for (const { item } of apply.steps) {
+    const built = containerImagesOf(item.live).filter(hasBuildSuffix).map(withoutBuildSuffix);
+    const lost = containerImagesOf(item.body).find((image) => built.includes(dockerNameOf(image)) && !isPulled(image));
+    if (lost === undefined) continue;
+    const reason = message(
+      '{0} runs a build of {1}, but no Dockerfile builds that image now. Nothing was changed. Put the Dockerfile back, or to pull the image, add --pull {1} to drydock run.',
+      titleOfRef(item.ref),
+      lost,
+    );
+    failRun(reason, await placeOfItem(item));
+  }
+}
+
+/** Ends the run if an upgrade would delete a Namespace or a definition that holds other objects. Helm does not look. */
+export async function checkDroppedHolders(run: Run, { releases, items }: RunPlan): Promise<void> {
+  for (const { deleted, draft } of releases.values()) {
+    const leaving = deleted.map((ref) => recordOf(ref));
+    for (const ref of deleted)
+      if (await holdsOthers(run, ref, leaving, items))
+        failRun(
+          message(
+            'The upgrade of {0} would delete {1}, and other objects would go too. Nothing was changed. Delete those first, or keep it with: {2}',
+            draft.release.name,
+            titleOfRef(ref),
+            `kubectl annotate ${typedName(ref)} helm.sh/resource-policy=keep`,
+          ),
+        );
+  }
+}
+
+/** Ends the run if it would delete objects of a release that another folder has made. No flag allows that. */
+export async function concernOfOtherRelease(
+  run: Run,
+  { leftovers }: RunPlan,
+  prepared: PreparedRelease,
+): Promise<PlanConcern | undefined> {
+  const { files } = run.host.machine;
+  const mounted = async (folder: string): Promise<string> => (await files.mountedPath?.(folder)) ?? folder;
+  const isOtherFolder = async (recorded: string): Promise<boolean> => {
+    const folder = files.mountedPath ? await files.mountedPath(recorded) : recorded;
+    // The lab's terminal sees only the open folders, so one that it lacks may still exist.
+    if (folder === undefined) return true;
+    const exists = (await files.stat(folder).catch(() => undefined)) !== undefined;
+    return exists && !(await isSameFile(files, folder, prepared.source.folder));
+  };
+  const found = await findReleaseOrigin(prepared, leftovers.records, isOtherFolder);
+  const origin = found.type === 'other' ? { ...found, folder: await mounted(found.folder) } : found;
+
+  const { name, namespace } = prepared.draft.release;
+  if (origin.type === 'other' && prepared.deleted.length > 0)
+    failRun(
+      message(
+        'The release {0} was made from {1}. An upgrade with this chart would delete {2}. Nothing was changed. Choose another release name or namespace, or first remove that release with: {3}',
+        name,
+        shownPath(run, origin.folder),
+        listObjects(prepared.deleted),
+        `helm uninstall ${name} -n ${namespace}`,
+      ),
+    );
+  const concern = concernOfOrigin(prepared, origin, (folder) => shownPath(run, folder));
+  return concern && { ...concern, button: message('Replace') };
+}
+
+/** The objects that the run changes, and that were last applied from another app's folder that still exists. */
+export async function concernOfOtherProjects(
+  run: Run,
+  project: ProjectFiles,
+  { apply, parts, leftovers }: RunPlan,
+): Promise<PlanConcern | undefined> {
+  const { files } = run.host.machine;
+  const otherFolderOf = async (source: ProjectSource): Promise<string | undefined> => {
+    const { folder = source.folder } = (await mountedSource(files, source)) ?? {};
+    if (parts.some((part) => part.source.folder === folder)) return undefined;
+    const real = await withoutLinks(files, folder);
+    for (const part of parts)
+      if (isInFolder(files, await withoutLinks(files, appFolderOf(project, part.source.folder)), real))
+        return undefined;
+    return (await files.stat(folder).catch(() => undefined)) && folder;
+  };
+
+  const lines: Message[] = [];
+  for (const { source, objects } of leftovers.records) {
+    const taken = apply.steps.filter(
+      ({ item: { ref, live, part } }) =>
+        live !== undefined &&
+        part.chart === undefined &&
+        objects.some((each) => isRecordOf(each, ref) && [undefined, appliedStampOf(live)].includes(each.stamp)),
+    );
+    const folder = taken.length === 0 ? undefined : await otherFolderOf(source);
+    if (folder === undefined) continue;
+    const names = listObjects(taken.map(({ item }) => item.ref));
+    lines.push(message('Applied from {0}: {1}', shownPath(run, folder), names));
+  }
+  if (lines.length === 0) return undefined;
+  return { headline: message('This run replaces objects of another project.'), lines, button: message('Replace') };
+}
