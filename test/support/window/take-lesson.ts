@@ -198,6 +198,10 @@ export async function takeLesson(
         const run = (await button.locator('..').locator('.command-line').innerText()).trim();
         const keepsRunning = step.commands.some((command) => command.keepsRunning && command.run === run);
         await terminalOf(page).runs({ run, keepsRunning }, () => button.click());
+        // The script may wait for a tick before its next command, as a learner does.
+        const next = instead[instead.findIndex((action) => 'run' in action && action.run === run) + 1];
+        const awaited = next && 'passed' in next ? step.checks.findIndex((check) => check.id === next.passed) : -1;
+        if (awaited >= 0) await panel.locator('.checks li').nth(awaited).and(panel.locator('.passed')).waitFor();
       }
       for (const action of more) await act(action);
       for (const [at, check] of step.checks.filter(({ kind }) => kind === 'answer').entries()) {
