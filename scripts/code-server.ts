@@ -44,7 +44,24 @@ export async function ensureCodeServer(log: (line: string) => void): Promise<Cod
   const ownLogger = await readFile(path.join(root, 'scripts', 'code-server-logger.cjs'));
   // Another test's server may be reading it.
   if (!ownLogger.equals(await readFile(logger))) await writeFile(logger, ownLogger);
+  await keepFocus(path.join(own, 'lib', 'vscode', 'out', 'vs', 'code', 'browser', 'workbench', 'workbench.js'));
   return { folder: own, node, entry };
+}
+
+/**
+ * While Copilot is hidden, VS Code creates each terminal's chat only to close it, which gives that terminal the focus. It
+ * does so several times in its first seconds. The site is made from this file too.
+ */
+async function keepFocus(workbench: string): Promise<void> {
+  const stealing = '.sentiment.hidden&&this._terminalChatWidget?.value.clear()';
+  const harmless = '.sentiment.hidden&&this._terminalChatWidget?.rawValue?.clear()';
+  const text = await readFile(workbench, 'utf8');
+  if (text.includes(harmless)) return;
+  if (!text.includes(stealing)) throw new Error(`This code-server lacks the code that keepFocus replaces: ${stealing}`);
+  // Another test's server may be reading it.
+  const temporary = `${workbench}.${process.pid}`;
+  await writeFile(temporary, text.replace(stealing, harmless));
+  await system.replaceFile(temporary, workbench);
 }
 
 async function installCodeServer(folder: string, log: (line: string) => void): Promise<void> {

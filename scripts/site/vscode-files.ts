@@ -163,12 +163,6 @@ function listReplacements(source: string): Readonly<Record<string, readonly Repl
         replace: () => 'true',
       },
       {
-        // Some seconds after the start, VS Code would create each terminal's chat only to close it, which focuses that terminal.
-        purpose: 'keep the focus while Copilot is hidden',
-        pattern: /(?<=\.sentiment\.hidden&&)this\._terminalChatWidget\?\.value\.clear\(\)/,
-        replace: () => 'void 0',
-      },
-      {
         // In Firefox, a panel that loads while that worker starts can stay blank. Panels get their files from the site.
         purpose: "show panels without VS Code's service worker",
         pattern: /this\._options\.disableServiceWorker(?=&&\([\w$]+\.disableServiceWorker="true"\))/,
