@@ -93,5 +93,5 @@ async function apply(runJob: RunReleaseJob, lab: ClusterSession, source: ChartSo
   const items = prepared.objects.map(({ body }) => ({ body: { ...body }, serverSideManager: 'helm' }));
   const { steps } = await planApply(lab, items);
   if (steps.some(({ type }) => type !== 'accepted')) throw new Error('the plan has refused an object');
-  await runJob({ ...place, command: 'helm install' }, 'writeRelease', prepared.draft, false);
+  await runJob({ ...place, command: 'helm install' }, 'writeRelease', prepared.draft, {});
 }

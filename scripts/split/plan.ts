@@ -114,6 +114,8 @@ function folderOf(file: string): string {
   const [top = '', ...folders] = path.posix.dirname(file).split('/');
   // The registry reads the images of all add-ons at once, so only their subfolders have chunks of their own.
   if (folders[0] === 'add-ons') return folders.slice(0, folders.length > 2 ? 3 : 1).join('.');
+  // The stages of a project are used together.
+  if (folders[0] === 'project') return 'project';
   return folders.slice(0, folders[0] === 'control-plane' ? 3 : 2).join('.') || top;
 }
 

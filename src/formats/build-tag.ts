@@ -41,5 +41,12 @@ export interface LabBuilds {
   readonly publicImages: readonly string[];
 }
 
+/** An entry of the answer to GET /drydock/missing-images: an image that neither the registry, Docker nor a node has. */
+export interface MissingImage {
+  readonly image: string;
+  /** misspelt: the lab has one with nearly that name. newer: its tag may have come after the lab's list. */
+  readonly cause: 'misspelt' | 'newer' | 'unknown';
+}
+
 /** A line of the answer to POST /drydock/builds. Docker's own lines of progress come before it. */
 export type BuildEnd = { readonly builtImage: string } | { readonly error: string; readonly line?: number | undefined };

@@ -4,6 +4,7 @@ export * from './damaged-text.ts';
 export * from './dns-name.ts';
 export * from './docker-api-values.ts';
 export * from './dockerfile.ts';
+export * from './dockerfile-stages.ts';
 export * from './dockerignore.ts';
 export * from './duration.ts';
 export * from './go-flags.ts';

@@ -1,8 +1,14 @@
-import { placeholderPrefix } from '../base/index.ts';
-import { ImageError, type ImageReference, parseImageReference } from '../formats/index.ts';
+import { placeholderNamed, placeholderPrefix } from '../base/index.ts';
+import {
+  familiarName,
+  ImageError,
+  type ImageReference,
+  type MissingImage,
+  parseImageReference,
+} from '../formats/index.ts';
 import { type ImageFamily, openFamily } from './family.ts';
 import { type Image, type ImageSpec, buildImage } from './image.ts';
-import { notFoundText } from './not-found.ts';
+import { causeOfMissing, notFoundText } from './not-found.ts';
 import { type TagList, listTags } from './tags.ts';
 
 /** The lab's image registry, one for the whole cluster. It replaces docker.io and all others. */
@@ -14,6 +20,8 @@ export interface ImageRegistry {
   add(spec: ImageSpec): Image;
   /** Finds an image by its name or digest. Throws ImageError NotFound, with a suggestion and a list of what exists. */
   resolve(name: string): Image;
+  /** Why `resolve` does not find an image. */
+  explainMissing(reference: ImageReference): MissingImage['cause'];
   /** The reference under the address that a mirror or an old address stands for. Undefined for all others. */
   originalOf(reference: ImageReference): ImageReference | undefined;
   /** True if a user may push to this repository: it is neither official, nor a mirror, nor another owner's. */
@@ -56,6 +64,7 @@ export function createRegistry(catalog: Catalog): ImageRegistry {
   return {
     add: (spec) => opened().add(spec),
     resolve: (name) => opened().resolve(name),
+    explainMissing: (reference) => opened().explainMissing(reference),
     originalOf: (reference) => opened().originalOf(reference),
     takesPush: (reference) => opened().takesPush(reference),
     repositories: () => opened().repositories(),
@@ -105,8 +114,14 @@ function readCatalog(catalog: Catalog): ImageRegistry {
     const mirror = Object.entries(mirrors).find(([start]) => name.startsWith(start));
     return mirror && parseImageReference(name.replace(...mirror));
   };
+  /** A placeholder has no versions, so it stands for each tag. */
+  const findPlaceholder = ({ repository }: ImageReference): Image | undefined =>
+    placeholderNamed(familiarName(repository)) ? named.get(repository)?.values().next().value?.() : undefined;
   return {
     originalOf,
+    explainMissing(reference) {
+      return causeOfMissing(originalOf(reference) ?? reference, this.repositories(), [...shown]);
+    },
     takesPush(reference) {
       const { repository } = reference;
       if (originalOf(reference) !== undefined || repository.startsWith('docker.io/library/')) return false;
@@ -130,7 +145,7 @@ function readCatalog(catalog: Catalog): ImageRegistry {
       if (placeholder !== undefined && name.startsWith(placeholderPrefix))
         return buildImage(placeholder(reference.name.slice(placeholderPrefix.length)));
       const original = originalOf(reference) ?? reference;
-      const image = find(reference) ?? find(original);
+      const image = find(reference) ?? find(original) ?? findPlaceholder(original);
       if (image !== undefined) return image;
       const addOn = catalog.addOn?.(original.repository);
       const addOnImage = addOn && buildAddOnImage(addOn, original);

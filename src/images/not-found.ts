@@ -1,5 +1,5 @@
 import { addOnOfImage, closest, closestName, otherLanguage, otherLanguageText, serverText } from '../base/index.ts';
-import { familiarName, type ImageReference } from '../formats/index.ts';
+import { familiarName, type ImageReference, type MissingImage, parseImageReference } from '../formats/index.ts';
 import type { TagList } from './tags.ts';
 
 /** A short list, because learners read it in an event. */
@@ -40,6 +40,22 @@ export function notFoundText(
     hasMore = has.length === tagsShownMax;
   }
   return `${notFound}; ${registryHint(meant, has.join(', '), hasMore)}`;
+}
+
+/** Why the registry does not have an image. */
+export function causeOfMissing(
+  { repository, tag }: ImageReference,
+  repositories: ReadonlyMap<string, TagList>,
+  shown: readonly string[],
+): MissingImage['cause'] {
+  const own = repositories.get(repository);
+  if (own !== undefined) return own.mayBeNewer(tag ?? '') ? 'newer' : 'misspelt';
+  const wanted = familiarName(repository);
+  const meant = otherLanguage('image', wanted) ? undefined : repositoryMeant(repository, tag, repositories, shown);
+  if (meant === undefined) return 'unknown';
+  // With another owner, it may be an image of that owner.
+  const isTypo = !wanted.includes('/') || closest(wanted, [familiarName(parseImageReference(meant).repository)]);
+  return isTypo ? 'misspelt' : 'unknown';
 }
 
 function registryHint(meant: string | undefined, images: string, hasMore: boolean): string {

@@ -14,6 +14,8 @@ export interface TagList {
   has(tag: string): boolean;
   /** Existing tags that are similar to a wrong one, the most similar first. Empty if none is similar. */
   near(tag: string): readonly string[];
+  /** True if a wrong tag is a version just after the known ones, so it may have been published since. */
+  mayBeNewer(tag: string): boolean;
   /** A few tags to suggest: latest, if it exists, and then the newest ones. */
   newest(): readonly string[];
 }
@@ -33,6 +35,7 @@ export function listTags(tags: readonly string[]): TagList {
   const sorted = [...tags].sort(new Intl.Collator('en', { numeric: true }).compare).reverse();
   return {
     has: (tag) => tags.includes(tag),
+    mayBeNewer: () => false,
     near(tag) {
       const meant = closest(tag, sorted);
       return meant === undefined ? [] : [meant, ...sorted.filter((known) => known !== meant)].slice(0, shownMax);
@@ -82,6 +85,7 @@ export function createTags(published: PublishedVersions): Tags {
   return {
     find,
     has: (tag) => find(tag) !== undefined,
+    mayBeNewer: (tag) => followsVersions(/^\d+(?:\.\d+)*/.exec(tag)?.[0] ?? '', versions),
     near(tag) {
       const parts = /^v?(\d+(?:\.\d+)*)[-._]?(.*)$/.exec(tag);
       if (parts === null) {
@@ -138,6 +142,19 @@ function nearVersions(wanted: string, versions: readonly string[]): readonly str
     .reverse()
     .sort((a, b) => distance(a) - distance(b))
     .slice(0, shownMax);
+}
+
+/** True for 24.14 or 25 after 24.13, but not for 24.99 or 99, which are mistakes. */
+function followsVersions(wanted: string, versions: readonly string[]): boolean {
+  const numbers = wanted.split('.');
+  const at = numbers.findIndex(
+    (_, index) => !versions.some((each) => isOf(each, numbers.slice(0, index + 1).join('.'))),
+  );
+  if (at < 0) return false;
+  const line = numbers.slice(0, at).join('.');
+  const last = Math.max(...versions.filter((each) => isOf(each, line)).map((each) => Number(each.split('.')[at] ?? 0)));
+  const next = Number(numbers[at]);
+  return next > last && next <= (at === 0 ? last + 2 : last * 2 + 10);
 }
 
 function isOf(version: string, line: string): boolean {

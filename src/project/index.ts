@@ -1,5 +1,5 @@
 export { withTexts } from './files/edited-files.ts';
-export { foldersUpToRoot, manifestsAround, sourcesIn, sourcesOfFile } from './find/find-sources.ts';
+export { foldersUpToRoot, sourcesIn, sourcesOfFile } from './find/find-sources.ts';
 export { findRoot } from './find/find-root.ts';
 export { ownObjects, releaseSelector, releasesOf } from './find/live-candidates.ts';
 export { indexOfLive, type LiveOrigin, originOfLiveField } from './origins/live-origin.ts';

@@ -50,17 +50,21 @@ async function runProject(walk: Walk, node: RealNode): Promise<void> {
   const page = await code.open(project);
   const { picture } = partsOf(page);
   const graph = () => webviewWith(page, '.other-cluster .pod');
-  const deploy = async (build: number, result: string): Promise<void> => {
+  const deploy = async (build: number, printed: string): Promise<void> => {
     execFileSync('cc', ['-static', `-DBUILD=${build}`, '-o', 'server', 'server.c'], { cwd: project });
     await runCommand(page, 'View: Focus First Editor Group');
     await openFile(page, 'app.yaml');
     await runCommand(page, 'Drydock: Run on a Real Cluster');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'kind-guest' }).click();
-    const consent = page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Build and Apply' });
-    await consent.waitFor();
-    await picture(`real-node-${build}-preview`);
-    await consent.click();
-    await page.locator('.xterm-rows', { hasText: `deployment.apps/greeter ${result}` }).waitFor(patient);
+    if (build === 1) {
+      const consent = page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Run' });
+      await consent.waitFor();
+      await picture('real-node-consent');
+      await consent.click();
+      await page.locator('.quick-input-list .monaco-list-row', { hasText: 'k8s' }).waitFor();
+      await page.keyboard.press('Enter');
+    }
+    await page.locator('.xterm-rows', { hasText: printed }).waitFor(patient);
     await picture(`real-node-${build}-applied`);
   };
   const expectSite = async (build: number): Promise<void> => {
@@ -76,12 +80,12 @@ async function runProject(walk: Walk, node: RealNode): Promise<void> {
     'Docker builds a native server’s image, and its pod responds with another file’s Secret',
     async () => {
       await closeWelcome(page);
-      await deploy(1, 'created');
+      await deploy(1, 'deployment.apps/greeter created');
       await expectSite(1);
     },
   );
   await walk.step('after a second run, Open in Browser shows the new build', async () => {
-    await deploy(2, 'configured');
+    await deploy(2, 'kubectl set image deployment/greeter');
     await expectSite(2);
   });
   await walk.step('the graph explains the pending LoadBalancer', async () => {

@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
-import { writeStubPrograms } from '../editor/extension/views/real-cluster/stub-programs.ts';
+import { usesLab, writeStubPrograms } from '../support/stub-programs.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { it } from '../support/window/fixture.ts';
 import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
@@ -52,16 +52,8 @@ it('a project is built and applied outside the lab', async ({ walk, skip }) => {
     home.setContexts({ 'kind-study': { cluster: clusters[0].cluster, user: users[0].user } });
     for (const [name, text] of Object.entries(files)) home.write(`my-shop/${name}`, text);
     const bin = path.join(home.folder, 'stubs');
-    writeStubPrograms(
-      bin,
-      `export DRYDOCK_LAB='${labFolder}' DRYDOCK_KUBECONFIG='${home.write('second-lab/kubeconfig', host.kubeconfig)}'
-lab() { '${process.execPath}' '${root}/dist/cli.js' docker "$@"; }
-case $1 in
-  version) echo stub ;;
-  load) lab login -u me -p any >/dev/null 2>&1 && lab push "$4" ;;
-  *) lab "$@" ;;
-esac`,
-    );
+    const kubeconfig = home.write('second-lab/kubeconfig', host.kubeconfig);
+    writeStubPrograms(bin, usesLab(path.join(root, 'dist', 'cli.js'), labFolder, kubeconfig));
     const searchPath = `${path.join(root, 'media/terminal')}:${bin}:${process.env['PATH']}`;
     // VS Code takes its PATH from a login shell, which may reset it.
     for (const name of ['.profile', '.zprofile']) home.write(name, `export PATH='${searchPath}'\n`);
@@ -82,10 +74,10 @@ async function walkThrough(
   const environment = { HOME: home, KUBECONFIG: '', PATH: searchPath, DOCKER_HOST: `unix://${home}/none.sock` };
   const code = await startVsCode(walk, 'real-project', { settings, environment });
   const page = await code.open(path.join(home, 'my-shop'));
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize({ width: 1366, height: 650 });
   const { picture, toast } = partsOf(page);
   const browse = inKorean('Open in Browser');
-  const printed = (text: string) => page.locator('.xterm-rows', { hasText: text }).waitFor();
+  const ready = toast(inKorean('{0} is ready.', 'my-shop'));
   const start = async (file: string) => {
     await runCommand(page, 'Notifications: Clear All Notifications');
     await runCommand(page, 'View: Focus First Editor Group');
@@ -102,7 +94,6 @@ async function walkThrough(
   const runProject = async () => {
     await start('app.yaml');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'kind-study' }).click();
-    await agree('Build and Apply', 'real-project-1-preview');
   };
   const openSite = async (button: Locator) => {
     await button.waitFor();
@@ -115,21 +106,26 @@ async function walkThrough(
   await walk.step('a failed build stops the run, and shows why', async () => {
     await closeWelcome(page);
     await runProject();
-    await printed(inKorean('Stopped. The remaining steps were not run.'));
+    await agree('Run', 'real-project-1-consent');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'k8s' }).waitFor();
+    await page.keyboard.press('Enter');
+    await agree('Create the namespace and apply', 'real-project-1-namespace');
     await toast('docker build').waitFor();
     await picture('real-project-2-failed');
   });
   await walk.step('the project is built and applied, and opens in the browser', async () => {
     writePage('first edition');
     await runProject();
-    await printed('deployment.apps/shop created');
-    await picture('real-project-3-applied');
-    assert.equal(await openSite(toast('kind-study').getByText(browse)), 'first edition');
+    await agree('Create the namespace and apply', 'real-project-3-namespace');
+    await ready.waitFor();
+    await picture('real-project-3-ready');
+    assert.equal(await openSite(ready.getByText(browse)), 'first edition');
   });
   await walk.step('after a rebuild, the graph’s button opens the new page', async () => {
     writePage('second edition');
     await runProject();
-    await printed('deployment.apps/shop configured');
+    await ready.getByText(inKorean('Run on Save')).click();
+    await page.locator('.statusbar-item', { hasText: 'kind-study · none.sock' }).waitFor();
     const graph = await webviewWith(page, '.other-cluster .pod');
     assert.equal(await openSite(graph.getByText(browse)), 'second edition');
     await picture('real-project-4-graph');

@@ -31,6 +31,7 @@ const mayUseNode = [
   'src/lab/jq/',
   'src/lab/terminal/',
   'src/tools/helm/node/',
+  'src/project/clusters/computer/',
   'src/project/trial/lab/node/',
   'src/tools/remote/',
   'src/add-ons/argo-cd/repo-server/',

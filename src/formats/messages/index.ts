@@ -11,7 +11,7 @@ export type * from './tool-calls.ts';
 export * from './workflow-agent.ts';
 export * from './workflow.ts';
 export * from './project-source.ts';
-export type * from './run.ts';
+export * from './run.ts';
 export * from './run-answers.ts';
 export type * from './trial.ts';
 export * from './trial-record.ts';

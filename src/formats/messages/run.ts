@@ -9,6 +9,12 @@ export interface RunRequest {
   readonly root: string;
   /** Printed commands are relative to this folder instead, if it is set. */
   readonly workingFolder?: string | undefined;
+  /** A context of the user's kubeconfig, whose cluster is on this computer. Undefined: the lab. */
+  readonly context?: string | undefined;
+  /** The objects to leave out, each as KIND/NAME. */
+  readonly skipped?: readonly string[] | undefined;
+  /** A saved file has started the run, and not the user. */
+  readonly isAfterSave?: boolean | undefined;
   /** How long to wait for the app. 0: no limit. Default: five minutes. */
   readonly timeoutMs?: number | undefined;
   /** In the order in which they are applied. Undefined: those that are remembered for the folder, or else a question. */
@@ -85,13 +91,15 @@ export interface RunChoice {
   readonly title: Message;
   /** The flag of `drydock run` that gives this answer. */
   readonly flag: string;
+  /** The flag does not count here, because the user has to read the question. */
+  readonly needsPerson?: true;
 }
 
 /** How a run has ended. */
 export type RunOutcome =
-  /** `warnings` tell why the app may not work all the same. */
+  /** `applied`: no problem was found, but the `warnings` tell what was not seen to work. */
   | {
-      readonly type: 'ready';
+      readonly type: 'ready' | 'applied';
       readonly hasChanged: boolean;
       readonly addresses: readonly AppAddress[];
       readonly warnings?: readonly Message[] | undefined;
@@ -113,7 +121,16 @@ export type RunOutcome =
       /** A workload that a limit of the lab keeps from starting. It is `object`, or one that `object` may need. */
       readonly limited?: AppliedObject | undefined;
     }
+  /** The lab can't run the project, and the user has chosen a local cluster. Nothing was written. */
+  | { readonly type: 'outgrown' }
   | { readonly type: 'cancelled' };
+
+/** The end of a run that has found no problem. */
+export type RunSuccess = Extract<RunOutcome, { readonly addresses: unknown }>;
+
+/** True if all was written, and no problem was found. */
+export const isRunSuccess = (outcome: RunOutcome): outcome is RunSuccess =>
+  outcome.type === 'ready' || outcome.type === 'applied';
 
 /** Where an app answers. */
 export interface AppAddress {
@@ -122,6 +139,8 @@ export interface AppAddress {
   /** Undefined if the computer reaches it only through a port-forward. */
   readonly url?: string | undefined;
   readonly port?: number | undefined;
+  /** What a `kubectl port-forward` needs besides the Service and the ports. Default: the namespace. */
+  readonly flags?: readonly string[] | undefined;
 }
 
 /** The outcome, with what a watcher needs to know. */

@@ -29,6 +29,7 @@ if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell', 'why', 'run'].
   // Uses the lab's cluster, not the shell's KUBECONFIG. Only --kubeconfig names another one. A VS Code terminal sets
   // DRYDOCK_KUBECONFIG to its own.
   const labFolder = process.env['DRYDOCK_LAB'] || defaultDataFolder();
+  process.env['DRYDOCK_USER_KUBECONFIG'] ??= process.env['KUBECONFIG'] ?? ''; // for drydock run --context
   process.env['KUBECONFIG'] = process.env['DRYDOCK_KUBECONFIG'] || path.join(labFolder, 'kubeconfig');
   // In a VS Code terminal, only flags can name another etcd. A shell's profile may name one that is in production.
   if (process.env['DRYDOCK_LAB'] !== undefined)

@@ -88,7 +88,9 @@ export function terminalPrograms(
         const verb = process.args[1] ?? '';
         if (verb === '__complete') return completeDrydock(process, tools);
         const isRefused = verb === 'trial' && !context.isTrusted; // it starts a lab, as `drydock up` does
-        return (drydockTools.includes(verb) && !isRefused ? tool() : drydock)(process);
+        // Such a run starts the computer's docker.
+        const isOutside = verb === 'run' && process.args.some((arg) => /^--context(=|$)/.test(arg));
+        return (drydockTools.includes(verb) && !isRefused && !isOutside ? tool() : drydock)(process);
       },
     ],
     ['ssh', onNodes(tool('ssh'))],

@@ -14,6 +14,8 @@ export {
   type Step,
   type TemplateChange,
 } from './plan.ts';
+export { readLabOpenPorts } from './outages.ts';
 export { planApply } from './plan-apply.ts';
+export { listConcerns } from './plan-concerns.ts';
 export * from './plan-wording.ts';
 export { awaitKind, provideMissing, type WriteOptions, writePlan, type Written } from './write-plan.ts';

@@ -1,5 +1,7 @@
 import { addTo, fieldsOf, jsonEqual, objectsOf } from '../../base/index.ts';
 import {
+  type AccessReport,
+  controllerOf,
   type Deployment,
   isPodReady,
   type Labels,
@@ -9,8 +11,11 @@ import {
   selectorOf,
   selectorOfMap,
   type Service,
+  type ServicePort,
 } from '../../kubernetes/api/index.ts';
-import type { Outage, Step } from './plan.ts';
+import { unlessGone } from '../../kubernetes/client/index.ts';
+import { portNumberIn } from '../../why/index.ts';
+import type { Outage, PlanOptions, Step } from './plan.ts';
 import { workloadKinds } from './remedies.ts';
 import { type ApplyCluster, readUnseen } from './send/apply-cluster.ts';
 import { podTemplateOf } from './send/built-images.ts';
@@ -29,11 +34,23 @@ interface Change {
   readonly after: unknown;
 }
 
+/** Where a Service sends its requests. */
+interface Route {
+  readonly selector: Labels;
+  readonly portNames: readonly string[];
+  /** The target of each TCP port. */
+  readonly targets: ReadonlyMap<unknown, number | string>;
+}
+
 /** With more pods than this behind one Service, the rest is not looked at. */
 const podsMax = 500;
 
 /** Finds the Services that have ready pods now, and will have none once these steps are written and rolled out. */
-export async function findOutages(cluster: ApplyCluster, steps: readonly Step[]): Promise<readonly Outage[]> {
+export async function findOutages(
+  cluster: ApplyCluster,
+  steps: readonly Step[],
+  options: PlanOptions,
+): Promise<readonly Outage[]> {
   const byNamespace = new Map<string, Change[]>();
   for (const step of new Map(steps.map((each) => [refKey(each.ref), each])).values())
     if (step.ref.namespace !== undefined) addTo(byNamespace, step.ref.namespace, changeOf(step));
@@ -43,7 +60,7 @@ export async function findOutages(cluster: ApplyCluster, steps: readonly Step[])
     const risky = changes.filter(mayCutOff);
     if (risky.length === 0) continue;
     for (const service of (await list<Service>(cluster, 'Service', namespace)) ?? []) {
-      const outage = isTouched(service, risky) ? await findOutage(cluster, service, changes) : undefined;
+      const outage = isTouched(service, risky) ? await findOutage(cluster, service, changes, options) : undefined;
       if (outage !== undefined) outages.push(outage);
     }
   }
@@ -59,7 +76,7 @@ function changeOf(step: Step): Change {
 
 function mayCutOff({ kind, before, after }: Change): boolean {
   if (before === undefined) return false;
-  if (kind === 'Service') return !jsonEqual(routeOf(before), routeOf(after));
+  if (kind === 'Service') return !jsonEqual(fieldsOf(before, 'spec'), fieldsOf(after, 'spec'));
   return (kind === 'Pod' || workloadKinds.has(kind)) && !jsonEqual(backendsOf(before), backendsOf(after));
 }
 
@@ -69,7 +86,12 @@ function isTouched(service: Service, risky: readonly Change[]): boolean {
   );
 }
 
-async function findOutage(cluster: ApplyCluster, live: Service, all: readonly Change[]): Promise<Outage | undefined> {
+async function findOutage(
+  cluster: ApplyCluster,
+  live: Service,
+  all: readonly Change[],
+  options: PlanOptions,
+): Promise<Outage | undefined> {
   const { name, namespace = '' } = live.metadata;
   const next = all.find((change) => change.kind === 'Service' && change.name === name)?.after ?? live;
   const [before, after] = [routeOf(live), routeOf(next)];
@@ -92,16 +114,50 @@ async function findOutage(cluster: ApplyCluster, live: Service, all: readonly Ch
   const lacks = (pods: readonly Backend[], port: string): boolean => !pods.some((pod) => pod.portNames.includes(port));
   const wasBroken = (port: string): boolean => before.portNames.includes(port) && lacks(ready, port);
   const portName = after.portNames.find((port) => lacks(backends, port) && !wasBroken(port));
-  return portName === undefined ? undefined : { service, portName };
+  if (portName !== undefined) return { service, portName };
+
+  // New pods may listen elsewhere, so only those that stay are evidence.
+  const [pod] = staying.length === backends.length ? staying.filter(isPodReady) : [];
+  const move = pod && (await findBrokenMove(pod, before, after, options));
+  return move && { service, move };
 }
 
-/** The selector of a Service, and the names among its target ports. Undefined if it selects no pods. */
-function routeOf(service: unknown): { readonly selector: Labels; readonly portNames: readonly string[] } | undefined {
+/** A port of the Service whose target changes from one that the pod listens on to a number that it doesn't. */
+async function findBrokenMove(pod: Pod, before: Route, after: Route, options: PlanOptions): Promise<Outage['move']> {
+  const { containers } = pod.spec;
+  const moves = [...after.targets].flatMap(([port, to]) => {
+    const old = before.targets.get(port);
+    const [from] = old === undefined ? [] : containers.flatMap((container) => portNumberIn(container, old) ?? []);
+    return typeof to === 'number' && from !== undefined && from !== to ? { from, to } : [];
+  });
+  if (moves.length === 0) return undefined;
+  const open =
+    (await options.readOpenPorts?.(
+      pod,
+      moves.flatMap(({ from, to }) => [from, to]),
+    )) ?? containers.flatMap(({ ports = [] }) => ports.map(({ containerPort }) => containerPort));
+  return moves.find(({ from, to }) => open.includes(from) && !open.includes(to));
+}
+
+/** The ports on which all pods of this pod's controller listen in the lab. Undefined if it has no record of them. */
+export async function readLabOpenPorts(cluster: ApplyCluster, pod: Pod): Promise<readonly number[] | undefined> {
+  const name = (controllerOf(pod) ?? pod.metadata).uid;
+  const report = await unlessGone(readUnseen<AccessReport>(cluster, resourceRefs.AccessReport, { name }));
+  return report?.spec.openPorts;
+}
+
+/** Undefined if a Service selects no pods. */
+function routeOf(service: unknown): Route | undefined {
   const spec = fieldsOf(service, 'spec');
   const selector = fieldsOf(spec, 'selector') as Labels;
   if (Object.keys(selector ?? {}).length === 0 || spec['type'] === 'ExternalName') return undefined;
-  const targets = objectsOf(spec['ports']).map(({ targetPort }) => targetPort);
-  return { selector, portNames: targets.filter((target) => typeof target === 'string') };
+  const ports = objectsOf(spec['ports']) as readonly Partial<ServicePort>[];
+  const overTcp = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP');
+  return {
+    selector,
+    portNames: ports.map(({ targetPort }) => targetPort).filter((target) => typeof target === 'string'),
+    targets: new Map(overTcp.map(({ port = 0, targetPort }) => [port, targetPort || port])),
+  };
 }
 
 function selects(service: unknown, { labels }: Backend): boolean {

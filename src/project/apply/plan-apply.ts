@@ -32,8 +32,8 @@ export async function planApply<Item extends PlanItem>(
     newNamespaces,
     addOns,
     duplicates: duplicatesAmong(admitted),
-    outages: await findOutages(cluster, admitted),
-    afterRemedies: isCurable ? { outages: await findOutages(cluster, [...admitted, ...refused]) } : undefined,
+    outages: await findOutages(cluster, admitted, options),
+    afterRemedies: isCurable ? { outages: await findOutages(cluster, [...admitted, ...refused], options) } : undefined,
   };
 }
 

@@ -1,9 +1,11 @@
 /** The words in which Apply and Run ask about a plan. */
-import { type Message, message, shortText } from '../../base/index.ts';
+import { fieldsOf, type Message, message, numberOf, shortText } from '../../base/index.ts';
 import type { ObjectRef, StatusError } from '../../kubernetes/api/index.ts';
 import { hashSuffix } from '../../why/index.ts';
 import type { ApplyPlan, NeededAddOn, Outage, PlanItem, RefusedStep, Step, TemplateChange } from './plan.ts';
+import { containerImagesOf } from './send/built-images.ts';
 import { listItems } from './send/clashing-items.ts';
+import type { SentManifest } from './send/send-manifest.ts';
 
 /** One kind of thing that the user has to agree to. */
 export interface PlanConcern {
@@ -123,10 +125,18 @@ export function concernOfOutages(outages: readonly Outage[]): PlanConcern | unde
 
 /** One line for each of the first outages. */
 export function describeOutages(outages: readonly Outage[]): readonly Message[] {
-  const describe = ({ service, portName }: Outage): Message =>
-    portName === undefined
-      ? message('The Service {0} has ready pods now, and will select none.', service.name)
-      : message('The Service {0} has ready pods now, but none will have a port named {1}.', service.name, portName);
+  const describe = ({ service: { name }, portName, move }: Outage): Message => {
+    if (move !== undefined)
+      return message(
+        'The pods of the Service {0} listen on port {1}, and not on its new target port {2}.',
+        name,
+        move.from,
+        move.to,
+      );
+    return portName === undefined
+      ? message('The Service {0} has ready pods now, and will select none.', name)
+      : message('The Service {0} has ready pods now, but none will have a port named {1}.', name, portName);
+  };
   return firstLines(outages.map(describe));
 }
 
@@ -136,7 +146,7 @@ export function concernOfConflicts<Item extends PlanItem>(
   nameOf: (step: Step<Item>) => string,
 ): PlanConcern | undefined {
   const owned = steps.flatMap((step) =>
-    step.type === 'accepted' && step.conflict ? { name: nameOf(step), conflict: step.conflict } : [],
+    step.type === 'accepted' && step.conflict ? { name: nameOf(step), conflict: step.conflict, sent: step.sent } : [],
   );
   const [first] = owned;
   if (first === undefined) return undefined;
@@ -145,9 +155,24 @@ export function concernOfConflicts<Item extends PlanItem>(
     lines: [
       ...firstLines(owned.map(({ name, conflict }) => message('{0} {1}', `${name} ·`, ownersOf(conflict)))),
       message('These fields will get the values of the manifest.'),
+      ...firstLines(owned.flatMap(({ name, sent }) => effectsOf(name, sent))),
     ],
     button: message('Force'),
   };
+}
+
+/** What the user would see of a write. */
+function effectsOf(name: string, { before, object }: SentManifest): readonly Message[] {
+  const [now, next] = [before, object].map((each) => numberOf(fieldsOf(each, 'spec')['replicas']));
+  const images = containerImagesOf(object);
+  const ofImages = containerImagesOf(before).flatMap((image, at) =>
+    images.includes(image) ? [] : message('{0}: the image {1} becomes {2}.', name, image, images[at] ?? '–'),
+  );
+  if (now === undefined || next === undefined || now === next) return ofImages;
+  return [
+    now === 1 ? message('{0}: 1 pod becomes {1}.', name, next) : message('{0}: {1} pods become {2}.', name, now, next),
+    ...ofImages,
+  ];
 }
 
 /** For example: spec.replicas: last set by kubectl */

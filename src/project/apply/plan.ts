@@ -1,5 +1,5 @@
 import { fieldsOf, type JsonObject, type Message, textOf } from '../../base/index.ts';
-import type { ForeignItem, ObjectRef, StatusError } from '../../kubernetes/api/index.ts';
+import type { ForeignItem, ObjectRef, Pod, StatusError } from '../../kubernetes/api/index.ts';
 import type { Recreation } from './send/recreate.ts';
 import type { SentManifest, Target } from './send/send-manifest.ts';
 
@@ -80,6 +80,8 @@ export interface Outage {
   readonly service: ObjectRef;
   /** It will select pods, but none of them has a port of this name. */
   readonly portName?: string;
+  /** It will send its requests from the port `from`, which serves, to `to`, where its pods don't listen. */
+  readonly move?: { readonly from: number; readonly to: number };
 }
 
 /** Something that the caller can install, and that brings kinds. */
@@ -100,6 +102,8 @@ export interface PlanOptions {
   readonly keepsRefusals?: boolean;
   readonly replacesBuilds?: boolean;
   addOnOf?(kind: ObjectRef): AddOn | undefined;
+  /** The ports on which a pod listens, at least of the wanted ones. Where they are unknown, its declared ports count. */
+  readonly readOpenPorts?: (pod: Pod, wanted: readonly number[]) => Promise<readonly number[] | undefined>;
 }
 
 /** So many requests are on their way at a time. */

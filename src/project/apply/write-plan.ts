@@ -29,7 +29,6 @@ export interface WriteOptions<Item extends PlanItem> {
   installAddOn?(addOn: NeededAddOn): Promise<void>;
   /** Takes the place of a plain recreation, for example to keep a copy on disk. */
   recreate?(recreation: Recreation): Promise<void>;
-  onNamespaceCreated?(name: string): void;
   /** Called in the order of the steps. */
   onWritten?(written: Written<Item>): unknown;
 }
@@ -102,18 +101,11 @@ export async function writePlan<Item extends PlanItem>(
 export async function provideMissing(
   cluster: ApplyCluster,
   { addOns, newNamespaces }: ApplyPlan,
-  {
-    installAddOn,
-    signal,
-    onNamespaceCreated,
-  }: Pick<WriteOptions<PlanItem>, 'installAddOn' | 'signal' | 'onNamespaceCreated'>,
+  { installAddOn, signal }: Pick<WriteOptions<PlanItem>, 'installAddOn' | 'signal'>,
 ): Promise<void> {
   signal?.throwIfAborted();
   for (const addOn of addOns) await installAddOn?.(addOn);
-  for (const name of newNamespaces) {
-    await createNamespace(cluster, name);
-    onNamespaceCreated?.(name);
-  }
+  for (const name of newNamespaces) await createNamespace(cluster, name);
 }
 
 /** Groups the neighbours of one kind whose order can't matter. */

@@ -1,4 +1,4 @@
-import { type Disposable, messageOf, toDisposable } from '../../base/index.ts';
+import { type Disposable, jsonEqual, messageOf, toDisposable } from '../../base/index.ts';
 import { newStatusError, StatusError } from '../../kubernetes/api/index.ts';
 import {
   createClient,
@@ -10,12 +10,12 @@ import {
   type WatchSink,
 } from '../../kubernetes/client/index.ts';
 import { type ClientConfig, type Kubectl, kubectlWith } from '../../tools/kubectl/index.ts';
-import { emptyKubeconfig, type HttpClient, type Machine, type ServerAddress } from '../../tools/shared/index.ts';
+import type { HttpClient, Machine } from '../../tools/shared/index.ts';
 import type { LogTransport } from '../logs/index.ts';
 
-/** The lab's API server, with sockets, discovery and watches that stay between runs. */
-export interface LabConnection extends Disposable {
-  readonly server: ServerAddress;
+/** An API server, with sockets, discovery and watches that stay between runs. */
+export interface Connection extends Disposable {
+  readonly config: ClientConfig;
   /** Its requests have no command, so lessons and the timeline don't count them. */
   readonly transport: LogTransport;
   /** A kubectl whose requests have this command, or none if it is empty. `write` gets what it tells, such as warnings. */
@@ -24,19 +24,28 @@ export interface LabConnection extends Disposable {
   informers(): InformerFactory;
 }
 
-/** Dials at the first request. */
-export function connectLab(machine: Machine, server: ServerAddress): LabConnection {
-  const http = machine.connect(server);
-  const config: ClientConfig = {
-    server,
-    isLab: true,
-    contextName: 'drydock',
-    namespace: 'default',
-    isNamespaceGiven: false,
-    headers: {},
-    timeoutMs: 0,
-    loaded: { files: [], isExplicit: false, merged: emptyKubeconfig },
+/** Keeps one connection, and replaces it when the server or the credentials have changed. */
+export function keepConnection(
+  machine: Machine,
+  readConfig: () => Promise<ClientConfig>,
+): Disposable & { connect(): Promise<Connection> } {
+  const loginOf = ({ server, headers, namespace }: ClientConfig): unknown => [server, headers, namespace];
+  let connection: Connection | undefined;
+  return {
+    async connect() {
+      const config = await readConfig();
+      if (connection !== undefined && jsonEqual(loginOf(connection.config), loginOf(config))) return connection;
+      connection?.dispose();
+      connection = openConnection(machine, config);
+      return connection;
+    },
+    dispose: () => connection?.dispose(),
   };
+}
+
+/** Dials at the first request. */
+function openConnection(machine: Machine, config: ClientConfig): Connection {
+  const http = machine.connect(config.server);
   const open = (command: string, write: (text: string) => void): Kubectl => {
     const errors = Object.assign(Object.create(machine.errors, { isTerminal: { value: false } }), {
       write: async (text: string | Uint8Array) => write(String(text)),
@@ -53,7 +62,7 @@ export function connectLab(machine: Machine, server: ServerAddress): LabConnecti
   let informers: InformerFactory | undefined;
   let hasFailed = false;
   return {
-    server,
+    config,
     transport,
     kubectl: (command, write) => ({ ...open(command, write), mapper }),
     informers() {

@@ -3,10 +3,10 @@ import { createClient, type InformerFactory, type Transport } from '../../kubern
 import { type Cluster, clusterOf, fail } from '../../tools/helm/index.ts';
 import { CommandError, type Kubectl, otherVersionAdvice } from '../../tools/kubectl/index.ts';
 import type { ApplyCluster } from '../apply/send/index.ts';
-import type { LabConnection } from './connection.ts';
+import type { Connection } from './connection.ts';
 
-/** The lab, as one run uses it. */
-export interface LabSession extends ApplyCluster {
+/** An API server, as one run uses it. */
+export interface Session extends ApplyCluster {
   /** For reading. Its requests have no command. */
   readonly kubectl: Kubectl;
   informers(): InformerFactory;
@@ -17,7 +17,7 @@ export interface LabSession extends ApplyCluster {
 const helmRequestsMax = 4;
 
 /** `write` gets the server's warnings, each once. */
-export function openSession(connection: LabConnection, write: (text: string) => void): LabSession {
+export function openSession(connection: Connection, write: (text: string) => void): Session {
   const kubectls = new Map<string, Kubectl>();
   const kubectlOf = (command = ''): Kubectl => {
     // A dry run gets the same warnings as the write.
@@ -33,7 +33,7 @@ export function openSession(connection: LabConnection, write: (text: string) => 
   };
   const client = createClient(transport);
 
-  const resourceOf: LabSession['resourceOf'] = ({ apiVersion, kind }) =>
+  const resourceOf: Session['resourceOf'] = ({ apiVersion, kind }) =>
     mapper.ofKind(apiVersion, kind).catch(() => {
       mapper.forget();
       return mapper.ofKind(apiVersion, kind).catch(async (error: unknown) => {
@@ -47,7 +47,7 @@ export function openSession(connection: LabConnection, write: (text: string) => 
     transport,
     client,
     clock: machine.clock,
-    credentials: { namespace: 'default' },
+    credentials: { namespace: connection.config.namespace },
     resourceOf,
     async get(ref) {
       return client.resource(await resourceOf(ref)).get(ref);

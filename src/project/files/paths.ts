@@ -57,3 +57,16 @@ export function withoutLinks(files: Paths & Pick<Files, 'realPath'>, path: strin
 export async function isSameFile(files: Paths & Pick<Files, 'realPath'>, one: string, other: string): Promise<boolean> {
   return (await canonicalPath(files, one)) === (await canonicalPath(files, other));
 }
+
+/** True if a recorded folder of the computer still exists, and is not this one. One that is gone counts as moved. */
+export async function isOtherFolder(
+  files: Paths & Pick<Files, 'realPath' | 'stat' | 'mountedPath'>,
+  recorded: string,
+  folder: string,
+): Promise<boolean> {
+  const mounted = files.mountedPath ? await files.mountedPath(recorded) : recorded;
+  // The lab's terminal sees only the open folders, so one that it lacks may still exist.
+  if (mounted === undefined) return true;
+  const exists = (await files.stat(mounted).catch(() => undefined)) !== undefined;
+  return exists && !(await isSameFile(files, mounted, folder));
+}

@@ -66,6 +66,14 @@ export function candidatesWithoutWorkload(listed: ProjectFiles, start: string): 
   return { folder: commonFolder(paths, first, ...others), all, started: all, pointed: [] };
 }
 
+/** The other sets of manifests in the project, such as a folder of Secrets. One of them may have what a candidate needs. */
+export function setsBeside(listed: ProjectFiles, { all }: Candidates): readonly ProjectSource[] {
+  return manifestSetsIn(listed, listed.root, true).filter(
+    (each) =>
+      purposeOfSource(listed, listed.root, each) === undefined && !all.some((other) => isSameSource(other, each)),
+  );
+}
+
 /** The sources that a file is a part of, or that lie below a folder. */
 export function sourcesUsing(listed: ProjectFiles, path: string): readonly ProjectSource[] {
   const own = listed.files.find(({ file }) => isSamePath(file, path));

@@ -12,20 +12,21 @@ import {
   isSameSource,
   placeOfSource,
   purposeOfSource,
+  setsBeside,
   sourcesUsing,
 } from './candidates.ts';
 import type { Choosing, SourcesDialog, SourcesHost } from './choosing.ts';
 import { withGivenFlags } from './command-line.ts';
 import { manifestSetsIn } from './manifest-sets.ts';
-import { offerSources } from './offer-sources.ts';
+import { type Evidence, offerSources } from './offer-sources.ts';
 import { recallSources, refreshSource, rememberSources } from './remembered-sources.ts';
-import { appNamespaceOf, findLiveSources, readSourceFacts } from './source-facts.ts';
+import { appNamespaceOf, findLiveSources, readSourceFacts, type SourceFacts, unmetNeedsOf } from './source-facts.ts';
 import { dockerfilesAt, unusedAmong } from './unused-dockerfiles.ts';
 import { writeManifests } from './write-manifests.ts';
 
 /** What a run applies. */
 export interface ChosenSources {
-  /** The files below the request's root. Give `planImages` the sources' folders as `near`, since it may have several apps. */
+  /** The files below the request's root. Give `findOwnImages` the sources' folders as `near`, since it may have several apps. */
   readonly project: ProjectFiles;
   /** In the order in which they are applied. */
   readonly sources: readonly ProjectSource[];
@@ -149,9 +150,26 @@ async function chooseAmong(choosing: Choosing, candidates: Candidates): Choice {
     });
   const needsNoQuestion = request.given !== undefined && !request.choosesAgain && gone.length === 0;
   const only = needsNoQuestion ? onlySource(listed, candidates) : undefined;
-  return only === undefined
-    ? askForSources(choosing, candidates, { remembered, isAnswerWhole: gone.length === 0 })
-    : [only];
+  const beside = setsBeside(listed, candidates);
+  if (only !== undefined && beside.length === 0) return [only];
+
+  const readFacts = (sources: readonly ProjectSource[]): Promise<SourceFacts[]> =>
+    Promise.all(sources.map((source) => readSourceFacts(files, source)));
+  const facts = await readFacts(candidates.all);
+  const unmet = unmetNeedsOf(facts);
+  const providers = (await readFacts(unmet.length === 0 ? [] : beside)).filter(
+    ({ workloads, provides }) => workloads.length === 0 && provides.some((name) => unmet.includes(name)),
+  );
+  // A path that the user has typed stands only for what is below it.
+  if (only !== undefined && (providers.length === 0 || request.given?.paths.length)) return [only];
+  // What pods need is applied first.
+  const all = [...providers, ...facts];
+  return askForSources(choosing, {
+    candidates: { ...candidates, all: all.map(({ source }) => source) },
+    facts: all,
+    remembered,
+    isAnswerWhole: gone.length === 0,
+  });
 }
 
 /** A file with a mistake hides which others are its alternatives, so such a set is not stored. */
@@ -180,18 +198,11 @@ function onlySource(listed: ProjectFiles, { folder, all }: Candidates): ProjectS
   return only && other === undefined && purposeOfSource(listed, folder, only) === undefined ? only : undefined;
 }
 
-async function askForSources(
-  choosing: Choosing,
-  candidates: Candidates,
-  earlier: { readonly remembered: readonly ProjectSource[]; readonly isAnswerWhole: boolean },
-): Choice {
+async function askForSources(choosing: Choosing, known: Omit<Evidence, 'targets' | 'live'>): Choice {
   const { files, client, request, listed } = choosing;
-  const facts = await Promise.all(candidates.all.map((source) => readSourceFacts(files, source)));
-  const live = await findLiveSources(files, client, facts);
+  const live = await findLiveSources(files, client, known.facts);
   const { found, chosen, lent } = offerSources(listed, {
-    candidates,
-    facts,
-    ...earlier,
+    ...known,
     targets: request.targets ?? [],
     live,
   });
@@ -208,7 +219,7 @@ async function askForSources(
     source.namespace === lent.namespace &&
     lent.charts.some((chart) => source.type === 'chart' && isSamePath(chart.folder, source.folder));
   const sources = await lendNamespace(choosing, mergeReleases(answer), isStillLent);
-  await rememberSources(choosing, candidates.folder, sources);
+  await rememberSources(choosing, known.candidates.folder, sources);
   return sources;
 }
 

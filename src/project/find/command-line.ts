@@ -16,6 +16,7 @@ export const sourceFlags = {
     completes: 'namespace',
   }),
   values: flag.list('A values file for the charts. Can be repeated.', { short: 'f', completes: 'file' }),
+  skip: flag.texts('KIND/NAME: leave this object out. Can be repeated.'),
   ...imageFlags,
   'build-context': flag.texts('IMAGE=FOLDER: the build context of this image. Is remembered. Can be repeated.'),
   choose: flag.boolean('Ask for the sources and images again, although an answer is remembered.'),
@@ -30,6 +31,7 @@ export async function requestOfArguments(
   {
     namespace,
     values,
+    skip,
     choose,
     build,
     pull,
@@ -54,6 +56,7 @@ export async function requestOfArguments(
     root: await findRoot(place, commonFolder(files, first, ...others)),
     start: paths.length === 0 ? first : undefined,
     choosesAgain: choose,
+    skipped: skip,
     images: await choicesOfFlags(files, { build, pull }),
     contexts: await contextsOfFlag(files, contexts),
     given: { paths, namespace: namespace || undefined, valuesFiles, writesManifests, port: Number(port) || undefined },

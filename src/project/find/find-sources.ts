@@ -3,7 +3,6 @@ import {
   type ChartSource,
   defaultReleaseName,
   type KustomizationSource,
-  type ManifestsSource,
   type ProjectSource,
 } from '../../formats/messages/index.ts';
 import { isBase, isComponent, kustomizationsOf, kustomizationsUsing } from './kustomization-users.ts';
@@ -53,23 +52,6 @@ export function sourcesIn(listed: ProjectFiles, folder: string): readonly Projec
 
 /** Such as k8s, deploy and kubernetes-manifests. */
 export const manifestFolderName = /(^|[._-])(k8s|kube|kubernetes|manifests?|deploy)($|[._-])/i;
-
-/**
- * A plain manifest with the others of its app. Subfolders count only below a sign of one project, since elsewhere they
- * may be unrelated exercises.
- */
-export function manifestsAround(listed: ProjectFiles, own: ProjectFile): ManifestsSource {
-  const isNamedSo = (folder: string): boolean =>
-    !isSamePath(folder, listed.root) && manifestFolderName.test(nameOfPath(folder));
-  const hasDockerFile = (folder: string): boolean =>
-    listed.files.some((each) => each.folder === folder && (each.type === 'dockerfile' || each.type === 'compose'));
-  const top = foldersUpToRoot(listed, own.folder).find((folder) => isNamedSo(folder) || hasDockerFile(folder));
-  const others = plainManifests(listed).filter(
-    (each) =>
-      each !== own && (top === undefined ? each.folder === own.folder : isInFolder(listed.paths, top, each.file)),
-  );
-  return { type: 'manifests', folder: top ?? own.folder, files: [own, ...others].map(({ file }) => file) };
-}
 
 /** A folder and those above it, up to the root. The nearest comes first. */
 export function foldersUpToRoot({ paths, root }: ProjectFiles, folder: string): readonly string[] {

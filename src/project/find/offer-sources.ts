@@ -3,7 +3,7 @@ import { isSamePath, nameOfPath, namesBelow } from '../files/paths.ts';
 import type { ProjectFiles } from '../files/project-files.ts';
 import { type Candidates, isSameSource, placeOfSource, purposeOfSource } from './candidates.ts';
 import { appFolderOf, deploymentFolderOf } from './project-folders.ts';
-import { appNamespaceOf, type SourceFacts } from './source-facts.ts';
+import { appNamespaceOf, type SourceFacts, unmetNeedsOf } from './source-facts.ts';
 
 /** All that speaks for a candidate. */
 export interface Evidence {
@@ -88,7 +88,27 @@ function preselect(listed: ProjectFiles, evidence: Evidence): readonly SourceFac
   const hasOwnFolder = likely.some((each) => each.source.type !== 'chart' && !isLoose(each));
   const isGuessable = (each: SourceFacts): boolean => likely.includes(each) && !(hasOwnFolder && isLoose(each));
   for (const rank of guessed) take(hasOneApp ? rank : rank.filter(isGuessable));
-  return chosen;
+  const unmet = unmetNeedsOf(chosen);
+  take(
+    usual.filter(({ workloads, provides }) => workloads.length === 0 && provides.some((name) => unmet.includes(name))),
+  );
+  return isWholeApp(
+    chosen,
+    usual.filter((each) => mayRun(each) && (hasOneApp || isGuessable(each))),
+  )
+    ? chosen
+    : [];
+}
+
+/** True if the chosen sources have a workload, all that its pods need, and one way to run each of the app's parts. */
+function isWholeApp(chosen: readonly SourceFacts[], parts: readonly SourceFacts[]): boolean {
+  // Nothing is known of a source with a mistake, and the run has to report that.
+  if (chosen.some(({ hasFailed }) => hasFailed)) return true;
+  return (
+    chosen.some(({ workloads }) => workloads.length > 0) &&
+    unmetNeedsOf(chosen).length === 0 &&
+    parts.every((part) => chosen.some((each) => areAlternatives(each, part)))
+  );
 }
 
 /** The candidate that stands for a source. A chart with values files that no candidate has takes its plain one. */

@@ -4,7 +4,7 @@ import type { Files } from '../../tools/shared/index.ts';
 import { isSamePath, relativePath } from '../files/paths.ts';
 import type { ProjectFiles } from '../files/project-files.ts';
 import type { RunMemory } from '../clusters/run-memory.ts';
-import { type Candidates, isSameSource } from './candidates.ts';
+import { type Candidates, isSameSource, setsBeside } from './candidates.ts';
 
 const topic = 'sources';
 
@@ -38,7 +38,7 @@ export async function recallSources(
 export async function refreshSource(
   files: Files,
   listed: ProjectFiles,
-  { all }: Candidates,
+  candidates: Candidates,
   source: ProjectSource,
 ): Promise<ProjectSource | undefined> {
   const existing = async (paths: readonly string[]): Promise<readonly string[]> => {
@@ -47,7 +47,8 @@ export async function refreshSource(
   };
   if (source.type === 'manifests') {
     const left = await existing(source.files);
-    const [today, other] = all.filter((each) => isSameSource(each, { ...source, files: left }));
+    const isIt = (each: ProjectSource): boolean => isSameSource(each, { ...source, files: left });
+    const [today, other] = (candidates.all.some(isIt) ? candidates.all : setsBeside(listed, candidates)).filter(isIt);
     // Two sets: alternatives have appeared among its files.
     return today === undefined || other !== undefined ? undefined : { ...today, namespace: source.namespace };
   }

@@ -14,18 +14,28 @@ export interface SourceFacts {
   /** Of each workload's first container. */
   readonly images: readonly string[];
   readonly allImages: readonly string[];
+  /** The Secrets, ConfigMaps and claims without which its pods can't start, each as KIND/NAME. */
+  readonly needs: readonly string[];
+  /** All its objects, in the same form. */
+  readonly provides: readonly string[];
   readonly hasFailed: boolean;
   readonly inputs: readonly string[];
 }
 
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'Pod'] as const;
 
+/** The fields of a pod that name an object, with its kind. */
+const referenceKinds: ReadonlyMap<string, string> = new Map([
+  ...['secret', 'secretRef', 'secretKeyRef'].map((field) => [field, 'Secret'] as const),
+  ...['configMap', 'configMapRef', 'configMapKeyRef'].map((field) => [field, 'ConfigMap'] as const),
+  ['persistentVolumeClaim', 'PersistentVolumeClaim'],
+]);
+
 /** Renders a source, and downloads nothing. */
 export async function readSourceFacts(files: Files, source: ProjectSource): Promise<SourceFacts> {
   const rendering = await renderSource({ files }, source);
-  const objects = ('failure' in rendering ? [] : rendering.objects).filter(
-    (each) => containerImagesOf(each).length > 0,
-  );
+  const all = 'failure' in rendering ? [] : rendering.objects;
+  const objects = all.filter((each) => containerImagesOf(each).length > 0);
   const workloads = objects.map((object) => {
     const { name, namespace } = fieldsOf(object, 'metadata');
     return {
@@ -43,12 +53,29 @@ export async function readSourceFacts(files: Files, source: ProjectSource): Prom
     workloads,
     images,
     allImages: objects.flatMap(containerImagesOf),
+    needs: objects.flatMap((object) => neededNamesIn(fieldsOf(podTemplateOf(object), 'spec'))),
+    provides: all.map((object) => `${textOf(object['kind'])}/${textOf(fieldsOf(object, 'metadata')['name'])}`),
     hasFailed: 'failure' in rendering,
     inputs: rendering.inputs,
   };
 }
 
-/** The candidates that run in the lab. A chart is there once for each release, with its name, namespace and files. */
+function neededNamesIn(value: unknown): readonly string[] {
+  return Object.entries(typeof value === 'object' && value !== null ? value : {}).flatMap(([field, inner]) => {
+    const kind = referenceKinds.get(field);
+    if (kind === undefined) return neededNamesIn(inner);
+    const { name, secretName, claimName, optional } = fieldsOf(inner);
+    return optional === true || name === 'kube-root-ca.crt' ? [] : `${kind}/${textOf(name ?? secretName ?? claimName)}`;
+  });
+}
+
+/** What the pods of these sources need, and none of these sources has. */
+export function unmetNeedsOf(sources: readonly SourceFacts[]): readonly string[] {
+  const provided = new Set(sources.flatMap(({ provides }) => provides));
+  return sources.flatMap(({ needs }) => needs).filter((name) => !provided.has(name));
+}
+
+/** The candidates that run in the cluster. A chart is there once for each release, with its name, namespace and files. */
 export async function findLiveSources(
   files: Files,
   client: Client,

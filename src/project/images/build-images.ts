@@ -1,12 +1,12 @@
 import { createMutexByKey, isSecretName, mapConcurrently, message } from '../../base/index.ts';
-import { type BuildEnd, builtImageName, dockerNameOf } from '../../formats/index.ts';
-import type { RunEvent } from '../../formats/messages/index.ts';
-import { packEntries, readEntries, streamLines } from '../../tools/docker/index.ts';
+import { type BuildEnd, dockerNameOf } from '../../formats/index.ts';
 import { buildArguments } from './build-arguments.ts';
-import { digestOfContext, fingerprintOf } from './fingerprint.ts';
+import type { BuildProgress } from './builder.ts';
+import type { ImageFailure } from './find-own-images.ts';
+import { fingerprintOf } from './fingerprint.ts';
 import type { ImageHost } from './image-host.ts';
 import { orderEvents } from './order-events.ts';
-import { buildFailure, type ImageFailure, type ImagePlan, listContextOf, type PlannedImage } from './plan-images.ts';
+import { buildFailure, type ImagePlan, listContextOf, type PlannedImage } from './plan-images.ts';
 
 /** Each build holds its context in the lab's memory. */
 const parallelBuildsMax = 3;
@@ -18,21 +18,13 @@ export interface BuiltImages {
   readonly names: ReadonlyMap<string, string>;
 }
 
-interface Progress {
+interface Progress extends BuildProgress {
   /** Printed commands are relative to it. Default: the project's folder. */
   readonly commandFolder?: string | undefined;
-  readonly onEvent: (event: RunEvent) => void;
-  readonly signal?: AbortSignal | undefined;
-}
-
-/** A line of Docker's progress. */
-interface ProgressLine {
-  readonly stream?: string;
-  readonly status?: string;
 }
 
 /**
- * Builds what the lab lacks, and then gives it to the nodes. After a failure the nodes are as they were. Use the names
+ * Builds what the cluster lacks, and then gives it to the nodes. After a failure the nodes are as they were. Use the names
  * of the result and not of the plan: a build that gives an earlier image keeps that name.
  */
 export async function buildImages(
@@ -48,16 +40,12 @@ export async function buildImages(
   const images = [...new Map(plan.images.map((each) => [dockerNameOf(each.image), each])).values()];
   const missing = images.filter(({ place }) => place === 'nowhere');
   const built = await buildAll(host, plan, missing, { onEvent, signal, commandFolder });
-  if (signal?.aborted) return { type: 'cancelled' };
+  if (signal.aborted) return { type: 'cancelled' };
   if (!(built instanceof Map)) return built;
 
   const nameOf = ({ image, builtImage }: PlannedImage) => built.get(dockerNameOf(image)) ?? builtImage;
-  const name = images.filter(({ place }) => place !== 'nodes').map(nameOf);
-  if (name.length > 0) {
-    const command = ['minikube', 'image', 'load', ...name];
-    onEvent({ type: 'step', title: message('Loading the images into the nodes'), command });
-    await host.engine.post('/drydock/builds/load', { name });
-  }
+  const unloaded = images.filter(({ place }) => place !== 'nodes').map(nameOf);
+  if (unloaded.length > 0) await plan.request.builder.load(unloaded, { onEvent, signal });
   return { type: 'built', names: new Map(plan.images.map((each) => [each.image, nameOf(each)])) };
 }
 
@@ -69,16 +57,16 @@ async function buildAll(
   { onEvent, signal, commandFolder }: Progress,
 ): Promise<Map<string, string> | ImageFailure> {
   const stop = new AbortController();
-  const stopped = AbortSignal.any([stop.signal, ...(signal ? [signal] : [])]);
+  const stopped = AbortSignal.any([stop.signal, signal]);
   const events = orderEvents(onEvent);
-  const inTurn = createMutexByKey(); // builds of one Dockerfile share their steps
+  const mutex = createMutexByKey(); // builds of one Dockerfile share their steps
   const names = new Map<string, string>();
   let failure: ImageFailure | undefined;
   await mapConcurrently(images, parallelBuildsMax, (planned) =>
-    inTurn(planned.recipe.dockerfile, async () => {
+    mutex(planned.recipe.dockerfile, async () => {
       if (stopped.aborted) return;
       const channel = events.open();
-      const end = await sendBuild(host, plan, planned, { onEvent: channel.tell, signal: stopped, commandFolder }).catch(
+      const end = await buildOne(host, plan, planned, { onEvent: channel.tell, signal: stopped, commandFolder }).catch(
         (error: unknown) => ({ error, line: undefined }),
       );
       if (stopped.aborted) return;
@@ -94,50 +82,43 @@ async function buildAll(
   return failure ?? names;
 }
 
-async function sendBuild(
-  host: ImageHost,
-  { request: { project } }: ImagePlan,
-  { image, recipe, settings }: PlannedImage,
-  { onEvent, signal, commandFolder }: Progress,
+async function buildOne(
+  { machine, digests }: ImageHost,
+  { request: { project, builder }, known }: ImagePlan,
+  planned: PlannedImage,
+  progress: Progress,
 ): Promise<BuildEnd> {
-  const warnings: string[] = [];
-  const {
-    dockerfile,
-    folder = '',
-    ...context
-  } = await listContextOf(host.machine, recipe, (line) => warnings.push(`${line}\n`));
-  const entries = await readEntries(host.machine.files, context.entries);
-  // A file may have changed since the plan, and the name must be that of the bytes that are sent.
-  const fingerprint = fingerprintOf(await digestOfContext(host.digests, entries), dockerfile, settings);
-  const name = builtImageName(image, { fingerprint });
+  const { image, recipe } = planned;
+  const { onEvent, commandFolder = project.root } = progress;
   const shown = Object.entries(recipe.args).map(([arg, value]) => [arg, isSecretName(arg) ? '***' : value] as const);
   const shownRecipe = { ...recipe, args: Object.fromEntries(shown) };
-  const command = [
-    'docker',
-    'build',
-    ...buildArguments(project.paths, commandFolder ?? project.root, shownRecipe, name),
-  ];
-  onEvent({ type: 'step', title: message('Building {0}', image), command });
-  for (const text of warnings) onEvent({ type: 'output', text });
-
-  const ofDocker = { t: name, dockerfile, target: recipe.target, buildargs: JSON.stringify(recipe.args) };
-  const answer = await host.engine.open('POST', '/drydock/builds', {
-    query: { ...ofDocker, image, project: project.root, fingerprint },
-    headers: { 'x-drydock-context': String(new URLSearchParams({ folder })) },
-    body: packEntries(entries),
-    signal,
-  });
-  let end: BuildEnd = { error: 'unexpected EOF' };
-  for await (const text of streamLines(answer.body)) {
-    const line = JSON.parse(text) as ProgressLine | BuildEnd;
-    if ('builtImage' in line || 'error' in line) end = line;
-    else if (line.stream !== undefined) onEvent({ type: 'output', text: line.stream });
-    else if (line.status?.startsWith('Status: ')) onEvent({ type: 'output', text: `${line.status}\n` });
-  }
-
-  if ('error' in end)
-    return { ...end, error: host.machine.errors.translateServerTexts?.(end.error, 'server') ?? end.error };
-  if (end.builtImage !== name)
+  let announced: string | undefined;
+  const end = await builder.build(
+    {
+      ...planned,
+      baseImages: known.baseImages,
+      project: project.root,
+      listContext: (warn) => listContextOf(machine, recipe, warn),
+      fingerprintOf: (context, baseImages) => fingerprintOf(digests, recipe, context, baseImages),
+      announce(name) {
+        announced = name;
+        const command = ['docker', 'build', ...buildArguments(project.paths, commandFolder, shownRecipe, name)];
+        onEvent({ type: 'step', title: message('Building {0}', image), command });
+      },
+    },
+    progress,
+  );
+  if ('builtImage' in end && end.builtImage !== announced)
     onEvent({ type: 'note', text: message('The image has not changed, so it keeps the name {0}.', end.builtImage) });
   return end;
+}
+
+/**
+ * Removes the project's earlier builds that no object and no revision of a release names. Call it after a run's writes.
+ * Resolves with the names that are gone. If a list can't be read, it rejects and removes nothing.
+ */
+export async function removeOldBuilds({ request, known }: ImagePlan, built: BuiltImages): Promise<readonly string[]> {
+  const present = new Set(built.names.values());
+  const old = known.builds.filter(({ project, name }) => project === request.project.root && !present.has(name));
+  return old.length === 0 ? [] : request.builder.removeUnused(old.map(({ name }) => name));
 }

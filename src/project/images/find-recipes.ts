@@ -1,7 +1,8 @@
 import { type Message, message, MessageError, messageOf } from '../../base/index.ts';
+import { composeRoleOf } from '../../formats/index.ts';
 import { type ComposeBuild, readComposeBuilds } from '../../tools/docker/index.ts';
 import type { Machine } from '../../tools/shared/index.ts';
-import { isInFolder, isSamePath, nameOfPath, relativePath } from '../files/paths.ts';
+import { isInFolder, isSamePath, relativePath } from '../files/paths.ts';
 import type { ProjectFile, ProjectFiles } from '../files/project-files.ts';
 import { guessContext } from './guess-context.ts';
 
@@ -28,8 +29,6 @@ export interface FoundRecipes {
   readonly recipes: readonly Recipe[];
   readonly notes: readonly Message[];
 }
-
-const usualComposeName = /^(docker-)?compose\.ya?ml$/;
 
 /** Each Dockerfile has a recipe, or one for each way in which Compose builds it. */
 export async function findRecipes(machine: RecipeMachine, project: ProjectFiles): Promise<FoundRecipes> {
@@ -82,7 +81,7 @@ async function findComposeBuilds(
   machine: RecipeMachine,
   { paths, root, files }: ProjectFiles,
 ): Promise<{ readonly builds: readonly ComposeBuild[]; readonly notes: readonly Message[] }> {
-  const isUsual = ({ file }: ProjectFile) => usualComposeName.test(nameOfPath(file));
+  const isUsual = ({ file }: ProjectFile) => composeRoleOf(file) === 'main';
   const composeFiles = files.filter(({ type, text }) => type === 'compose' && /\b(build|extends|include)\b/.test(text));
   const builds: ComposeBuild[] = [];
   const notes: Message[] = [];

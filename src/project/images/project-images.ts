@@ -1,15 +1,20 @@
 import { containerImagesOf } from '../apply/send/index.ts';
-import type { Recipe } from './find-recipes.ts';
-import { buildImages, type BuiltImages, planImages, removeOldBuilds } from './index.ts';
 import type { ChosenSources } from '../find/choose-sources.ts';
-import type { Part } from '../render/part.ts';
-import { type OtherImages, type Run, RunEnd } from '../run/run.ts';
-import type { RunMemory } from '../clusters/run-memory.ts';
+import type { ProjectObject } from '../render/project-objects.ts';
+import { type Run, RunEnd } from '../run/run.ts';
+import { buildImages, type BuiltImages, removeOldBuilds } from './build-images.ts';
+import { findOwnImages, type OwnImages } from './find-own-images.ts';
+import type { Recipe } from './find-recipes.ts';
+import { planImages } from './plan-images.ts';
 
 /** The project's own images. Names lead from an image as the manifests have it to its build. */
-export interface ProjectImages extends OtherImages {
+export interface ProjectImages {
   /** As they are planned. */
   readonly names: ReadonlyMap<string, string>;
+  /** The images that are not built. */
+  readonly others: readonly string[];
+  /** True if the user has said that this image comes from its registry. */
+  isPulled(image: string): boolean;
   /** Builds what the nodes lack, and resolves with the final names. */
   build(): Promise<ReadonlyMap<string, string>>;
   /** What a build was made from, by its final name. Undefined for a pulled image. */
@@ -18,40 +23,56 @@ export interface ProjectImages extends OtherImages {
   removeOld(): Promise<unknown>;
 }
 
-/** Finds out what has to be built. It may ask where an image comes from, and changes nothing. */
-export async function planProjectImages(
+const imagesOf = (objects: readonly ProjectObject[]): readonly string[] => [
+  ...new Set(objects.flatMap(({ body }) => containerImagesOf(body))),
+];
+
+/** Finds out which images of these objects have a Dockerfile. It may ask, and changes nothing. */
+export async function findProjectImages(
   run: Run,
   { project, sources }: ChosenSources,
-  parts: readonly Part[],
-  memory: RunMemory,
-): Promise<ProjectImages> {
-  const { host, request } = run;
-  const images = [...new Set(parts.flatMap(({ workloads }) => workloads.flatMap(containerImagesOf)))];
-  const near = sources.map(({ folder }) => folder);
-  const plan = await planImages(
-    host.images,
+  objects: readonly ProjectObject[],
+): Promise<OwnImages> {
+  const { host, request, cluster } = run;
+  const own = await findOwnImages(
+    host.machine,
     {
       project,
-      images,
-      near,
-      memory,
+      images: imagesOf(objects),
+      near: sources.map(({ folder }) => folder),
+      memory: cluster.memory,
+      builder: cluster.builder,
+      isForRealCluster: !cluster.isSimulated,
       given: request.images,
       contexts: request.contexts,
       choosesAgain: request.choosesAgain,
-      command: run.trial && 'drydock trial',
+      command: run.verb.command,
     },
     run.ask,
   );
-  for (const input of plan.inputs) run.inputs.add(input);
-  if (plan.type !== 'planned') {
-    const { inputs: _, ...outcome } = plan;
-    throw new RunEnd(outcome);
-  }
+  if (own.type !== 'found') throw new RunEnd(own);
+  for (const input of own.inputs) run.inputs.add(input);
+  return own;
+}
+
+/** Finds out what has to be built for these objects. It changes nothing. */
+export async function planProjectImages(
+  run: Run,
+  own: OwnImages,
+  objects: readonly ProjectObject[],
+): Promise<ProjectImages> {
+  const { host, request } = run;
+  const images = imagesOf(objects);
+  const plan = await planImages(host.images, {
+    ...own,
+    pairs: own.pairs.filter(({ image }) => images.includes(image)),
+  });
+  if (plan.type !== 'planned') throw new RunEnd(plan);
 
   let built: BuiltImages | undefined;
   return {
     names: new Map(plan.images.map(({ image, builtImage }) => [image, builtImage])),
-    others: images.filter((image) => !plan.images.some((own) => own.image === image)),
+    others: images.filter((image) => !plan.images.some((each) => each.image === image)),
     isPulled: (image) => plan.pulled.includes(image),
     async build() {
       const commandFolder = request.workingFolder ?? request.root;
@@ -61,6 +82,6 @@ export async function planProjectImages(
       return built.names;
     },
     recipeOf: (name) => plan.images.find(({ image }) => built?.names.get(image) === name)?.recipe,
-    removeOld: async () => built && removeOldBuilds(host.images, plan, built),
+    removeOld: async () => built && removeOldBuilds(plan, built),
   };
 }

@@ -11,6 +11,7 @@ import { startDeadline } from '../../platform/index.ts';
 import { mayServePages, outsideAddresses } from '../../why/index.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import type { RunItem } from '../plan/run-items.ts';
+import { namespaceFlag } from '../run/commands.ts';
 import { appliedObjectOf, type Run } from '../run/run.ts';
 import { AppWatch } from './app-watch.ts';
 import { parentsOf } from './route-parents.ts';
@@ -21,11 +22,11 @@ const localHost = /^([a-z0-9.-]+\.)?localhost$/;
 
 /** Where the computer reaches the app. Without any such address, the Services that a port-forward reaches. */
 export async function findAddresses(run: Run, { items, apply }: RunPlan): Promise<readonly AppAddress[]> {
-  const entrances = items.filter(isEntrance);
+  const entrances = run.cluster.publishesPorts ? items.filter(isEntrance) : [];
   const { signal, outdated = signal } = run;
   const stop = AbortSignal.any([signal, outdated]);
   const watch = new AppWatch(run);
-  const deadline = startDeadline(run.lab.clock, addressMsMax);
+  const deadline = startDeadline(run.cluster.clock, addressMsMax);
   const isNew = (item: RunItem): boolean => apply.steps.some((step) => step.item === item);
   try {
     for (;;) {
@@ -35,7 +36,7 @@ export async function findAddresses(run: Run, { items, apply }: RunPlan): Promis
         const addresses = found.flatMap(({ item, places = [] }) =>
           places.map((place) => ({ object: appliedObjectOf(item.ref), url: urlOf(place) })),
         );
-        return addresses.length > 0 ? rootsFirst(addresses) : forwardedAddresses(items);
+        return addresses.length > 0 ? rootsFirst(addresses) : forwardedAddresses(run, items);
       }
       await watch.next(1000, stop);
     }
@@ -106,13 +107,14 @@ function rootsFirst(addresses: readonly (AppAddress & { readonly url: string })[
 }
 
 /** Databases count only if there is nothing else. */
-function forwardedAddresses(items: readonly RunItem[]): readonly AppAddress[] {
+function forwardedAddresses({ cluster }: Run, items: readonly RunItem[]): readonly AppAddress[] {
   const all = items.flatMap(({ ref, body, role }) => {
     const { selector, ports = [] } = (body as unknown as Partial<Service>).spec ?? {};
     if (ref.kind !== 'Service' || role !== 'manifest' || selector === undefined) return [];
     const open = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ port }) => port);
     const port = open.find(mayServePages) ?? open[0];
-    return port === undefined ? [] : { object: appliedObjectOf(ref), port };
+    const flags = cluster.scope(['kubectl', ...namespaceFlag(ref.namespace)]).slice(1);
+    return port === undefined ? [] : { object: appliedObjectOf(ref), port, flags };
   });
   const pages = all.filter(({ port }) => mayServePages(port));
   return pages.length > 0 ? pages : all;

@@ -6,7 +6,7 @@ import type { Run } from '../run/run.ts';
 /** Without a reason, each abort would make an error with a stack. */
 const changed = 'changed';
 
-/** Reads the lab's objects from the host's watches, and tells when one of them has changed. */
+/** Reads the cluster's objects from the host's watches, and tells when one of them has changed. */
 export class AppWatch implements Disposable {
   private readonly run: Run;
   private readonly followed = new Set<Informer<KubernetesObject>>();
@@ -27,7 +27,7 @@ export class AppWatch implements Disposable {
 
   /** Empty until the watch has listed them. */
   list<T extends KubernetesObject>(resource: ResourceRef<T>, namespace = ''): readonly T[] {
-    const informers = this.run.lab.informers();
+    const informers = this.run.cluster.informers();
     if (informers !== this.informers) this.followed.clear(); // the earlier ones have failed
     this.informers = informers;
     const informer = informers.informer(resource, { namespace });
@@ -46,7 +46,7 @@ export class AppWatch implements Disposable {
     const { change } = this;
     const stop = (): void => change.abort(changed);
     signal.addEventListener('abort', stop);
-    if (!signal.aborted) await this.run.lab.clock.sleep(delayMs, change.signal);
+    if (!signal.aborted) await this.run.cluster.clock.sleep(delayMs, change.signal);
     signal.removeEventListener('abort', stop);
     this.change = new AbortController();
   }

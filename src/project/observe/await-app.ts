@@ -3,7 +3,6 @@ import {
   controllerRevisions,
   type KubernetesObject,
   type ObjectRef,
-  type Pod,
   resourceRefs,
 } from '../../kubernetes/api/index.ts';
 import { unlessGone } from '../../kubernetes/client/index.ts';
@@ -12,12 +11,11 @@ import { titleOfRef } from '../apply/index.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import type { Part } from '../render/part.ts';
 import type { RunItem } from '../plan/run-items.ts';
-import { cancelRun, joinLines, type Run } from '../run/run.ts';
+import { joinLines, type Run } from '../run/run.ts';
 import { waitCommand } from '../run/commands.ts';
 import { AppWatch } from './app-watch.ts';
 import { Diagnosis } from './diagnosis.ts';
-import { describeHold, holdFields, notesAboutPods } from './old-pods.ts';
-import { describePlaceholders } from './placeholders.ts';
+import { describeHold, holdFields } from './old-pods.ts';
 import { awaitedKinds, stateOfWorkload, type WorkloadState } from './workload-state.ts';
 
 /** What a run has written. */
@@ -43,72 +41,67 @@ interface Target {
 
 /** As `helm upgrade --wait` has it. */
 export const usualTimeoutMs: number = 300_000;
-/**
- * Kubernetes calls a container without a probe ready as soon as it starts, also if it crashes a moment later. As with
- * `minReadySeconds`, it has to keep running for so long.
- */
-const steadyMs = 2000;
 /** Without any change, the wait looks again after this time, because some causes need time to be certain. */
-const tickMs = 1000;
+export const tickMs: number = 1000;
 
 /** 0: no limit. */
 export const timeoutOf = ({ request }: Run): number => request.timeoutMs ?? usualTimeoutMs;
 
-/** Resolves with the workloads when all are ready. Ends the run when one can't become so, and at the timeout. */
-export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Promise<readonly WorkloadState[]> {
-  const { signal, outdated = signal, lab } = run;
-  const stop = AbortSignal.any([signal, outdated]);
-  const targets = targetsOf(plan, written).filter(({ item, least }) => item.role !== 'hook' && least !== undefined);
-  const timeoutMs = timeoutOf(run);
-  const watch = new AppWatch(run);
-  const deadline = startDeadline(lab.clock, timeoutMs || Infinity);
-  const diagnosis = new Diagnosis(run, plan, watch, written.hasChanged ? written.startMs : undefined);
-  const announced = new Set<Target>();
-  const startedAtMs = new Map<string, number>();
-  let states: readonly WorkloadState[] = [];
-  for (const text of notesAboutPods(plan.items, written.objects)) run.onEvent({ type: 'note', text });
-  try {
-    for (;;) {
-      states = targets.map((target) => observe(target, watch, diagnosis));
-      for (const [at, target] of targets.entries()) {
-        if (states[at]?.live) written.lastSeen.set(target.item, states[at].live);
-        if (
-          announced.has(target) ||
-          !(written.objects.has(target.item) || (states[at]?.uids.length && states[at].phase !== 'ready'))
-        )
-          continue;
-        announced.add(target);
-        run.onEvent({
-          type: 'step',
-          title: message('Waiting for {0}', titleOfRef(target.ref)),
-          command: waitCommand({ ...target.item, ref: target.ref }),
-        });
-      }
+/** Follows the workloads of a written run. */
+export class Rollouts {
+  /** As the last look has found them. */
+  states: readonly WorkloadState[] = [];
+  private readonly run: Run;
+  private readonly written: WrittenRun;
+  private readonly watch: AppWatch;
+  private readonly diagnosis: Diagnosis;
+  private readonly targets: readonly Target[];
+  private readonly announced = new Set<Target>();
 
-      const open = states.filter(({ phase }) => phase !== 'ready');
-      const unsteadyMs = Math.max(0, ...states.map((state) => remainingMsOf(run, state, startedAtMs)));
-      if (open.length === 0 && unsteadyMs === 0) {
-        await endIfHeld(states, diagnosis);
-        return states;
-      }
-      if (stop.aborted) cancelRun();
-      if (open.length > 0 && (await diagnosis.check(open, deadline.hasPassed ? timeoutMs : undefined)))
-        await refreshUnseen(run, targets, states, diagnosis);
-      await watch.next(open.length === 0 ? unsteadyMs : tickMs, stop);
+  constructor(run: Run, plan: RunPlan, written: WrittenRun, watch: AppWatch, diagnosis: Diagnosis) {
+    this.run = run;
+    this.written = written;
+    this.watch = watch;
+    this.diagnosis = diagnosis;
+    this.targets = targetsOf(plan, written).filter(({ item, least }) => item.role !== 'hook' && least !== undefined);
+  }
+
+  /** True if all are ready now. Ends the run when one can't become so. `passedMs` is set once the timeout has come. */
+  async areReady(passedMs: number | undefined): Promise<boolean> {
+    const { run, targets, diagnosis } = this;
+    const states = targets.map((target) => this.look(target));
+    this.states = states;
+    const open = states.filter(({ phase }) => phase !== 'ready');
+    if (open.length === 0) await endIfHeld(run, states, diagnosis);
+    else if (!isStopped(run) && (await diagnosis.check(open, passedMs)))
+      await refreshUnseen(run, targets, states, diagnosis);
+    return open.length === 0;
+  }
+
+  private look(target: Target): WorkloadState {
+    const { item, ref } = target;
+    const state = observe(target, this.watch, this.diagnosis);
+    if (state.live) this.written.lastSeen.set(item, state.live);
+    const isAwaited = this.written.objects.has(item) || (state.uids.length > 0 && state.phase !== 'ready');
+    if (isAwaited && !this.announced.has(target)) {
+      this.announced.add(target);
+      this.run.onEvent({
+        type: 'step',
+        title: message('Waiting for {0}', titleOfRef(ref)),
+        command: waitCommand({ ...item, ref }),
+      });
     }
-  } catch (error) {
-    if (!stop.aborted) for (const text of describePlaceholders(states)) run.onEvent({ type: 'note', text });
-    throw error;
-  } finally {
-    deadline.dispose();
-    watch.dispose();
+    return state;
   }
 }
 
+/** True if the user has cancelled the run, or another one follows. */
+export const isStopped = ({ signal, outdated }: Run): boolean => signal.aborted || outdated?.aborted === true;
+
 /** Ready pods are no success if they run the old code. */
-async function endIfHeld(states: readonly WorkloadState[], diagnosis: Diagnosis): Promise<void> {
+async function endIfHeld({ cluster }: Run, states: readonly WorkloadState[], diagnosis: Diagnosis): Promise<void> {
   const [first, ...others] = states.flatMap(({ ref, held }) =>
-    held ? { ref, held, text: describeHold(ref, held) } : [],
+    held ? { ref, held, text: describeHold(cluster, ref, held) } : [],
   );
   if (first === undefined) return;
   await diagnosis.endAt(first.ref, joinLines(first.text, ...others.map(({ text }) => text)), holdFields[first.held.by]);
@@ -135,7 +128,7 @@ export async function watchHooks(
   const watch = new AppWatch(run);
   const diagnosis = new Diagnosis(run, plan, watch, written.startMs);
   const timeoutMs = timeoutOf(run);
-  const deadline = startDeadline(run.lab.clock, timeoutMs || Infinity);
+  const deadline = startDeadline(run.cluster.clock, timeoutMs || Infinity);
   // What the release is about to replace may be broken. Earlier sources may need a later one.
   const isReplaced = ({ item }: Target): boolean => {
     const seen = watch.find(item.ref)?.metadata;
@@ -196,32 +189,14 @@ function observe(target: Target, watch: AppWatch, diagnosis: Diagnosis): Workloa
 
 /** A watch never shows a workload that somebody has deleted or replaced meanwhile. */
 async function refreshUnseen(
-  { lab }: Run,
+  { cluster }: Run,
   targets: readonly Target[],
   states: readonly WorkloadState[],
   diagnosis: Diagnosis,
 ): Promise<void> {
   for (const target of targets.filter((_, at) => states[at]?.uids.length === 0)) {
-    target.least = await unlessGone(lab.get(target.ref));
+    target.least = await unlessGone(cluster.get(target.ref));
     if (target.least === undefined)
       await diagnosis.end(target.ref, message('{0} was deleted during the run.', titleOfRef(target.ref)));
   }
-}
-
-/** For how much longer the containers without a probe have to run. `startedAtMs` remembers when each was first seen. */
-function remainingMsOf({ lab }: Run, { ref, pods }: WorkloadState, startedAtMs: Map<string, number>): number {
-  const remaining = (pod: Pod, name: string): number => {
-    const status = pod.status?.containerStatuses?.find((each) => each.name === name);
-    if (status?.state?.running === undefined) return 0;
-    const key = `${pod.metadata.uid} ${name} ${status.restartCount}`;
-    // Kubernetes gives whole seconds.
-    const ageMs = Math.max(0, lab.kubectl.api.nowMs() - Date.parse(status.state.running.startedAt ?? '') - 1000) || 0;
-    const startMs = startedAtMs.get(key) ?? lab.clock.elapsedMs() - ageMs;
-    startedAtMs.set(key, startMs);
-    return startMs + steadyMs - lab.clock.elapsedMs();
-  };
-  const unprobed = (pod: Pod) => pod.spec.containers.filter((each) => !each.readinessProbe && !each.startupProbe);
-  return ref.kind === 'Job'
-    ? 0
-    : Math.max(0, ...pods.flatMap((pod) => unprobed(pod).map(({ name }) => remaining(pod, name))));
 }

@@ -2,7 +2,16 @@ import { formatDuration } from '../../formats/index.ts';
 import { type Message, message } from '../../base/index.ts';
 import { isSameObject } from '../../formats/messages/index.ts';
 import { type Job, jobCondition, type ObjectRef, refKey, resourceRefs } from '../../kubernetes/api/index.ts';
-import { blamedFieldOf, blamesNoField, causeOf, type Reason, stateOf, withExplainingNotes } from '../../why/index.ts';
+import {
+  blamedFieldOf,
+  blamesNoField,
+  causeOf,
+  type FieldPath,
+  isProblem,
+  type Reason,
+  stateOf,
+  withExplainingNotes,
+} from '../../why/index.ts';
 import type { Kubectl } from '../../tools/kubectl/index.ts';
 import {
   createSnapshot,
@@ -23,9 +32,11 @@ import type { AppWatch } from './app-watch.ts';
 import { type Blame, blameOf, findCertainBlame } from './certain-cause.ts';
 import { containerStatusesOf, type WorkloadState } from './workload-state.ts';
 
-/** *Why?* reads the whole lab. While no pod shows new trouble, the pause between two looks doubles. */
+/** *Why?* reads the whole cluster. While no pod shows new trouble, the pause between two looks doubles. */
 const pauseMsMin = 2000;
 const pauseMsMax = 8000;
+/** Endpoints and addresses come a moment after the pods. */
+const problemGraceMs = 5000;
 
 /** Asks *Why?* during one wait, and ends the run when a cause is certain. */
 export class Diagnosis {
@@ -37,6 +48,8 @@ export class Diagnosis {
   private readonly progressMs = new Map<string, number>();
   /** When each reason was first given. */
   private firstSeenMs = new Map<string, number>();
+  /** The same for the problems of an app whose workloads are ready, by the run's own clock. */
+  private problemsSinceMs = new Map<string, number>();
   private readonly told = new Set<string>();
   /** By workload: its last reason. */
   private readonly lastReasons = new Map<string, Reason>();
@@ -51,12 +64,12 @@ export class Diagnosis {
     this.plan = plan;
     this.watch = watch;
     this.writeMs = writeMs;
-    this.lookedAtMs = run.lab.clock.elapsedMs();
+    this.lookedAtMs = run.cluster.clock.elapsedMs();
   }
 
   /** Notes that a workload has become ready. Only the first time counts, because a crashing one does so again and again. */
   noteProgress(ref: ObjectRef): void {
-    if (!this.progressMs.has(refKey(ref))) this.progressMs.set(refKey(ref), this.run.lab.kubectl.api.nowMs());
+    if (!this.progressMs.has(refKey(ref))) this.progressMs.set(refKey(ref), this.run.cluster.kubectl.api.nowMs());
   }
 
   /**
@@ -69,14 +82,14 @@ export class Diagnosis {
     blamable?: readonly ObjectRef[],
   ): Promise<boolean> {
     if (!this.isDue(open) && passedMs === undefined) return false;
-    const { lab } = this.run;
+    const { cluster } = this.run;
     const reasons = await readReasons(
-      lab.kubectl,
+      cluster.kubectl,
       open.map(({ ref }) => ref),
     );
-    const nowMs = lab.kubectl.api.nowMs();
+    const nowMs = cluster.kubectl.api.nowMs();
     this.firstSeenMs = new Map(reasons.map(keyOfReason).map((key) => [key, this.firstSeenMs.get(key) ?? nowMs]));
-    this.lookedAtMs = lab.clock.elapsedMs();
+    this.lookedAtMs = cluster.clock.elapsedMs();
 
     const blames = open.map((state) => blameOf(state, reasons));
     this.limited = blames.find(({ reason }) => reason && causeOf(reason).class === 'lab-limit')?.state.ref;
@@ -106,12 +119,42 @@ export class Diagnosis {
     return true;
   }
 
+  /**
+   * Asks about all objects of the project. Resolves with false if there is a problem that may still go, and ends the run
+   * at one that stays. The problems of `excused` objects, and what follows from them, don't count.
+   */
+  async findsNoProblem(excused: readonly ObjectRef[]): Promise<boolean> {
+    const { cluster } = this.run;
+    const refs = this.plan.items.flatMap(({ ref, role }) => (role === 'manifest' && ref.name !== '' ? ref : []));
+    const problems = (refs.length === 0 ? [] : await readReasons(cluster.kubectl, refs)).filter(
+      (reason) => isProblem(reason) && !excused.some((ref) => isSameObject(ref, reason.object)),
+    );
+    const nowMs = cluster.clock.elapsedMs();
+    this.problemsSinceMs = new Map(
+      problems.map(keyOfReason).map((key) => [key, this.problemsSinceMs.get(key) ?? nowMs]),
+    );
+    const lasting = problems.find(
+      (reason) => nowMs - (this.problemsSinceMs.get(keyOfReason(reason)) ?? 0) >= problemGraceMs,
+    );
+    if (lasting === undefined) return problems.length === 0;
+
+    const ref = lasting.writtenAs ?? lasting.object;
+    if (causeOf(lasting).class === 'lab-limit') this.limited = ref;
+    return this.endUnlessHidden(ref, describeReason(lasting), lasting);
+  }
+
+  /** Like `end`, but a puzzle or an exam keeps its cause. */
+  endUnlessHidden(ref: ObjectRef, cause: Message, reason?: Reason): Promise<never> {
+    if (!this.isHidden(ref)) return this.end(ref, cause, reason);
+    throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause: hiddenCauseMessage });
+  }
+
   /** Ends the run at the blamed field. A cause that blames none, such as a crash in the user's code, has no place. */
   async end(ref: ObjectRef, cause: Message, reason?: Reason): Promise<never> {
     const itemOf = (object: ObjectRef) => this.plan.items.find((item) => isSameObject(item.ref, object));
     const blamed = reason && !blamesNoField(reason) ? blamedFieldOf(reason) : undefined;
     const item = blamed?.field.length ? itemOf(blamed.object) : undefined;
-    const finding = reason && item && findOrigin(this.run.lab.kubectl, reason, async () => item.part.rendering());
+    const finding = reason && item && findOrigin(this.run.cluster.kubectl, reason, async () => item.part.rendering());
     // Without its origin, the reason is still true.
     const origin = await finding?.catch(() => undefined);
     const place = origin?.places[0] ?? (item && (await placeOfItem(item, blamed?.field)));
@@ -119,8 +162,9 @@ export class Diagnosis {
     throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause, place, limited });
   }
 
-  /** Ends the run at a field of a workload. */
-  async endAt(ref: ObjectRef, cause: Message, field: readonly string[]): Promise<never> {
+  /** Ends the run at a field of an object. */
+  async endAt(ref: ObjectRef, cause: Message, field: FieldPath): Promise<never> {
+    if (this.isHidden(ref)) return this.endUnlessHidden(ref, cause);
     const item = this.plan.items.find((each) => isSameObject(each.ref, ref));
     const place = item && (await placeOfItem(item, field));
     throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause, place });
@@ -135,7 +179,7 @@ export class Diagnosis {
     ]);
     const troubles = signs.length === 0 ? '' : JSON.stringify([signs, open.length]);
     const isNew = troubles !== '' && troubles !== this.troubles;
-    const hasPaused = this.run.lab.clock.elapsedMs() - this.lookedAtMs >= this.pauseMs;
+    const hasPaused = this.run.cluster.clock.elapsedMs() - this.lookedAtMs >= this.pauseMs;
     this.troubles = troubles;
     if (isNew || hasPaused) this.pauseMs = isNew ? pauseMsMin : Math.min(this.pauseMs * 2, pauseMsMax);
     return isNew || hasPaused || open.some(({ phase }) => phase === 'failed');
@@ -145,8 +189,6 @@ export class Diagnosis {
     // A TTL may delete a failed Job and its pods before *Why?* has read them.
     const reason = present ?? (phase === 'failed' ? this.lastReasons.get(refKey(ref)) : undefined);
     const failure = ref.kind === 'Job' && live ? jobCondition(live as Job, 'Failed') : undefined;
-    if (this.isHidden(ref))
-      throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause: hiddenCauseMessage });
     const isOldJob =
       ref.kind === 'Job' &&
       phase === 'failed' &&
@@ -156,14 +198,14 @@ export class Diagnosis {
     const rerun = isOldJob
       ? message(
           'The Job has not changed, so it has not run again. To repeat it, delete it first: {0}',
-          deleteCommand(ref).join(' '),
+          this.run.cluster.scope(deleteCommand(ref)).join(' '),
         )
       : undefined;
     const unexplained = failure
       ? message('{0}: {1}', failure.reason ?? '', failure.message ?? '')
       : message('No cause is known.');
     const own = reason === undefined ? unexplained : describeReason(reason);
-    return this.end(ref, joinLines(own, rerun, ending), reason);
+    return this.endUnlessHidden(ref, joinLines(own, rerun, ending), reason);
   }
 
   /** A long wait says what it is waiting for. */

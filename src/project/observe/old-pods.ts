@@ -8,10 +8,13 @@ import {
 } from '../../kubernetes/api/index.ts';
 import { titleOfRef } from '../apply/index.ts';
 import { podTemplateOf } from '../apply/send/index.ts';
+import type { RunCluster } from '../clusters/cluster.ts';
 import type { RunItem } from '../plan/run-items.ts';
 import { joinLines } from '../run/run.ts';
 import { type Command, deleteCommand, namespaceFlag, typedName } from '../run/commands.ts';
 import { awaitedKinds, type HeldRollout, holdOf } from './workload-state.ts';
+
+type Scope = Pick<RunCluster, 'scope'>;
 
 /** The field that holds a rollout. */
 export const holdFields: Readonly<Record<HeldRollout['by'], readonly string[]>> = {
@@ -21,7 +24,7 @@ export const holdFields: Readonly<Record<HeldRollout['by'], readonly string[]>> 
 };
 
 /** Names the old pods, and the command that replaces them. */
-export function describeHold(ref: ObjectRef, { by, oldPods }: HeldRollout): Message {
+export function describeHold(cluster: Scope, ref: ObjectRef, { by, oldPods }: HeldRollout): Message {
   const title = titleOfRef(ref);
   const names = oldPods.map(({ metadata }) => metadata.name).sort();
   const kept = names.length === 0 ? undefined : message('These pods keep the old template: {0}', names.join(', '));
@@ -29,13 +32,13 @@ export function describeHold(ref: ObjectRef, { by, oldPods }: HeldRollout): Mess
     return joinLines(
       message('{0} is paused, so its template is not rolled out.', title),
       kept,
-      message('To resume it: {0}', kubectl(ref, 'rollout', 'resume', typedName(ref))),
+      message('To resume it: {0}', kubectl(cluster, ref, 'rollout', 'resume', typedName(ref))),
     );
   if (by === 'OnDelete')
     return joinLines(
       message('{0} has the update strategy {1}, so a pod is replaced only when you delete it.', title, by),
       kept,
-      message('To replace them: {0}', kubectl(ref, 'delete', 'pod', ...names)),
+      message('To replace them: {0}', kubectl(cluster, ref, 'delete', 'pod', ...names)),
     );
   const patch = JSON.stringify({ spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
   return joinLines(
@@ -43,13 +46,14 @@ export function describeHold(ref: ObjectRef, { by, oldPods }: HeldRollout): Mess
     kept,
     message(
       'To replace them, set the partition to 0 in the manifest, or type: {0}',
-      kubectl(ref, 'patch', typedName(ref), '-p', `'${patch}'`),
+      kubectl(cluster, ref, 'patch', typedName(ref), '-p', `'${patch}'`),
     ),
   );
 }
 
 /** About the workloads that have no pods, or whose pods have read what the run has changed. */
 export function notesAboutPods(
+  cluster: Scope,
   items: readonly RunItem[],
   written: ReadonlyMap<RunItem, KubernetesObject>,
 ): readonly Message[] {
@@ -63,7 +67,7 @@ export function notesAboutPods(
     if (before === undefined || after?.metadata.uid !== before.metadata.uid) return [];
     const title = titleOfRef(ref);
     if (fieldsOf(after, 'spec')['replicas'] === 0) {
-      const command = kubectl(ref, 'scale', typedName(ref), '--replicas=1');
+      const command = kubectl(cluster, ref, 'scale', typedName(ref), '--replicas=1');
       return fieldsOf(body, 'spec')['replicas'] === 0
         ? []
         : [message('{0} is scaled to 0, and its manifest sets no replicas. To start a pod: {1}', title, command)];
@@ -86,21 +90,26 @@ export function notesAboutPods(
             '{0} keeps the old values of {1}. Delete it, and run again: {2}',
             title,
             names,
-            deleteCommand(ref).join(' '),
+            cluster.scope(deleteCommand(ref)).join(' '),
           )
-        : message('{0} keeps the old values of {1} until its pods restart: {2}', title, names, restartOf(ref, after)),
+        : message(
+            '{0} keeps the old values of {1} until its pods restart: {2}',
+            title,
+            names,
+            restartOf(cluster, ref, after),
+          ),
     ];
   });
 }
 
-const kubectl = ({ namespace }: ObjectRef, ...words: Command): string =>
-  ['kubectl', ...words, ...namespaceFlag(namespace)].join(' ');
+const kubectl = ({ scope }: Scope, { namespace }: ObjectRef, ...words: Command): string =>
+  scope(['kubectl', ...words, ...namespaceFlag(namespace)]).join(' ');
 
 /** `rollout restart` does not replace the pods of a held rollout. */
-function restartOf(ref: ObjectRef, workload: KubernetesObject): string {
+function restartOf(cluster: Scope, ref: ObjectRef, workload: KubernetesObject): string {
   return holdOf(workload) === undefined
-    ? kubectl(ref, 'rollout', 'restart', typedName(ref))
-    : kubectl(ref, 'delete', 'pods', '-l', `'${formatLabelSelector(fieldsOf(workload, 'spec', 'selector'))}'`);
+    ? kubectl(cluster, ref, 'rollout', 'restart', typedName(ref))
+    : kubectl(cluster, ref, 'delete', 'pods', '-l', `'${formatLabelSelector(fieldsOf(workload, 'spec', 'selector'))}'`);
 }
 
 function changedKeysOf(before: unknown, after: unknown): readonly string[] {

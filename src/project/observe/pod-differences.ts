@@ -6,8 +6,10 @@ import type { Run } from '../run/run.ts';
 import type { WorkloadState } from './workload-state.ts';
 
 /** Prints where a real node would treat the app's pods otherwise. The API server has warned of the manifests already. */
-export async function printPodDifferences({ lab, onEvent }: Run, states: readonly WorkloadState[]): Promise<void> {
-  const { items } = await lab.client.resource(resourceRefs.Event).list({ fieldSelector: `reason=${differenceReason}` });
+export async function printPodDifferences({ cluster, onEvent }: Run, states: readonly WorkloadState[]): Promise<void> {
+  const { items } = await cluster.client
+    .resource(resourceRefs.Event)
+    .list({ fieldSelector: `reason=${differenceReason}` });
   const eventsByPod = new Map<string, string[]>();
   for (const { involvedObject, message = '' } of items) addTo(eventsByPod, involvedObject.uid ?? '', message);
 

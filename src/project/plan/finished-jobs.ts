@@ -1,18 +1,11 @@
-/** Keeps an unchanged Job, or a pod with a generated name, from running again if the lab has no object of its name. */
+/** Keeps an unchanged Job, or a pod with a generated name, from running again if the cluster has no object of its name. */
 import { encodeText, fieldsOf, jsonEqual, message, numberOf, objectsOf, textOf } from '../../base/index.ts';
 import { hasJobCondition, type Job, type KubernetesObject, refKey, resourceRefs } from '../../kubernetes/api/index.ts';
 import { unlessGone } from '../../kubernetes/client/index.ts';
 import { sha256 } from '../../platform/index.ts';
 import { titleOfRef } from '../apply/index.ts';
 import type { Run } from '../run/run.ts';
-import type { RunMemory } from '../clusters/run-memory.ts';
 import type { RunItem } from './run-items.ts';
-
-/** Where a project's Jobs are remembered. */
-export interface JobMemory {
-  readonly memory: RunMemory;
-  readonly folder: string;
-}
 
 /** It is remembered from its start, because it may end and be deleted while no run looks. */
 interface StartedJob {
@@ -25,8 +18,7 @@ interface StartedJob {
   readonly goneAtMs: number;
 }
 
-/** Unlike the other topics of a run's memory, it holds for one lab only. */
-export const jobsTopic: string = 'jobs';
+const jobsTopic = 'jobs';
 const jobsMax = 100;
 /** Events are written in the background, so the last one of a Job may come after its deletion. */
 const eventDelayMs = 1000;
@@ -35,16 +27,15 @@ const eventDelayMs = 1000;
 export async function findStartedJobs(
   run: Run,
   items: readonly RunItem[],
-  memory: JobMemory,
 ): Promise<ReadonlyMap<RunItem, KubernetesObject | undefined>> {
   const absent = items.filter((item) => isFleeting(item) && item.live === undefined);
-  const known = absent.length === 0 ? [] : await recall(memory);
+  const known = absent.length === 0 ? [] : await recall(run);
   const started = new Map<RunItem, KubernetesObject | undefined>();
   for (const item of absent) {
     const { key, digest } = await identify(run, item);
     const job = known.find((each) => each.key === key && each.digest === digest);
     if (job === undefined) continue;
-    const live = item.ref.name === '' ? await unlessGone(run.lab.get({ ...item.ref, name: job.name })) : undefined;
+    const live = item.ref.name === '' ? await unlessGone(run.cluster.get({ ...item.ref, name: job.name })) : undefined;
     const stays = live ? !hasFailed(live) && !live.metadata.deletionTimestamp : await isDone(run, item, job);
     if (stays) started.set(item, live);
   }
@@ -52,15 +43,15 @@ export async function findStartedJobs(
 }
 
 /** For a Job that is gone. If no run has seen its end, its events tell, as long as they last. */
-async function isDone({ lab, onEvent, signal }: Run, { ref }: RunItem, job: StartedJob): Promise<boolean> {
-  if (ref.kind === 'Pod' || job.goneAtMs > lab.kubectl.api.nowMs()) return false;
+async function isDone({ cluster, onEvent, signal }: Run, { ref }: RunItem, job: StartedJob): Promise<boolean> {
+  if (ref.kind === 'Pod' || job.goneAtMs > cluster.kubectl.api.nowMs()) return false;
   if (job.hasSucceeded) return true;
   const readReasons = async (): Promise<readonly unknown[]> => {
     const query = { namespace: ref.namespace ?? '', fieldSelector: `involvedObject.uid=${job.uid}` };
-    return (await lab.client.resource(resourceRefs.Event).list(query)).items.map(({ reason }) => reason);
+    return (await cluster.client.resource(resourceRefs.Event).list(query)).items.map(({ reason }) => reason);
   };
   if ((await readReasons()).includes('Completed')) return true;
-  await lab.clock.sleep(eventDelayMs, signal);
+  await cluster.clock.sleep(eventDelayMs, signal);
   const reasons = await readReasons();
   if (reasons.length > 0) return reasons.includes('Completed');
   const text = message(
@@ -74,12 +65,12 @@ async function isDone({ lab, onEvent, signal }: Run, { ref }: RunItem, job: Star
 /** Notes how far these objects of a run's items are. A failed one is forgotten, so it runs again once it is gone. */
 export async function rememberJobs(
   run: Run,
-  { items, jobMemory: memory }: { readonly items: readonly RunItem[]; readonly jobMemory: JobMemory },
+  { items }: { readonly items: readonly RunItem[] },
   objects: ReadonlyMap<RunItem, KubernetesObject>,
 ): Promise<void> {
   const fleeting = [...objects].filter(([item]) => isFleeting(item) && !fieldsOf(item.body, 'spec')['suspend']);
   if (fleeting.length === 0) return;
-  const known = await recall(memory);
+  const known = await recall(run);
   const seen = await Promise.all(
     fleeting.map(async ([item, live]) => {
       const { name, uid, creationTimestamp } = live.metadata;
@@ -95,7 +86,7 @@ export async function rememberJobs(
   const isKept = ({ key, digest }: StartedJob): boolean =>
     !seen.some(({ job }) => job.key === key) || spared.some((other) => other.key === key && other.digest === digest);
   const jobs = [...known.filter(isKept), ...seen.flatMap(({ live, job }) => (hasFailed(live) ? [] : job))];
-  if (!jsonEqual(jobs, known)) await memory.memory.write(memory.folder, jobsTopic, jobs.slice(-jobsMax));
+  if (!jsonEqual(jobs, known)) await run.cluster.memory.write(run.request.root, jobsTopic, jobs.slice(-jobsMax));
 }
 
 const hasFailed = (live: KubernetesObject): boolean =>
@@ -112,19 +103,23 @@ function isFleeting(item: RunItem): boolean {
 }
 
 /** In a namespace that was deleted and created again, the Job's work is gone too. */
-async function identify({ lab }: Run, { ref, body }: RunItem): Promise<Pick<StartedJob, 'key' | 'digest'>> {
-  const namespace = await unlessGone(lab.client.resource(resourceRefs.Namespace).get({ name: ref.namespace ?? '' }));
+async function identify({ cluster }: Run, { ref, body }: RunItem): Promise<Pick<StartedJob, 'key' | 'digest'>> {
+  const namespace = await unlessGone(
+    cluster.client.resource(resourceRefs.Namespace).get({ name: ref.namespace ?? '' }),
+  );
   const key = refKey({ ...ref, name: ref.name || textOf(fieldsOf(body, 'metadata')['generateName']) });
   return { key, digest: sha256(encodeText(JSON.stringify([namespace?.metadata.uid, body['spec']]))) };
 }
 
-async function recall({ memory, folder }: JobMemory): Promise<readonly StartedJob[]> {
-  return objectsOf(await memory.read(folder, jobsTopic)).map(({ key, digest, name, uid, hasSucceeded, goneAtMs }) => ({
-    key: textOf(key),
-    digest: textOf(digest),
-    name: textOf(name),
-    uid: textOf(uid),
-    hasSucceeded: hasSucceeded === true,
-    goneAtMs: numberOf(goneAtMs) ?? 0,
-  }));
+async function recall({ cluster, request }: Run): Promise<readonly StartedJob[]> {
+  return objectsOf(await cluster.memory.read(request.root, jobsTopic)).map(
+    ({ key, digest, name, uid, hasSucceeded, goneAtMs }) => ({
+      key: textOf(key),
+      digest: textOf(digest),
+      name: textOf(name),
+      uid: textOf(uid),
+      hasSucceeded: hasSucceeded === true,
+      goneAtMs: numberOf(goneAtMs) ?? 0,
+    }),
+  );
 }

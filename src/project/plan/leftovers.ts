@@ -23,7 +23,7 @@ import { isSameFile, isSamePath } from '../files/paths.ts';
 import { releaseOwning } from '../release/ownership.ts';
 import type { Run } from '../run/run.ts';
 import type { Part } from '../render/part.ts';
-import type { RunItem } from './run-items.ts';
+import type { ItemSetting, RunItem } from './run-items.ts';
 
 /** What has left the sources. Helm looks after the objects of a release. */
 export interface Leftovers {
@@ -33,9 +33,9 @@ export interface Leftovers {
   readonly inUse: readonly ObjectRef[];
   /** Generated ConfigMaps and Secrets that have a successor. They are not looked up. */
   readonly superseded: readonly AppliedObject[];
-  /** The lab remembers a source for these, but they are deleted, or are somebody else's by now. */
+  /** The records have a source for these, but they are deleted, or are somebody else's by now. */
   readonly stale: readonly AppliedObject[];
-  /** The sources that the lab remembers for all objects. */
+  /** The recorded sources of all objects. */
   readonly records: readonly AppliedSource[];
 }
 
@@ -47,14 +47,15 @@ const permanentNamespaces = /^(default|kube-(system|public|node-lease))$/;
 
 /** Only reads. */
 export async function findLeftovers(
-  run: Run,
-  parts: readonly Part[],
+  { run, parts, skipped }: ItemSetting,
   items: readonly RunItem[],
   records: Leftovers['records'],
 ): Promise<Leftovers> {
+  const isSkipped = ({ kind, name }: AppliedObject): boolean =>
+    skipped.some(({ ref }) => ref.kind === kind && ref.name === name);
   const left: AppliedObject[] = [];
   for (const { source, objects } of records) {
-    const missing = objects.filter((object) => !items.some(({ ref }) => isRecordOf(object, ref)));
+    const missing = objects.filter((object) => !items.some(({ ref }) => isRecordOf(object, ref)) && !isSkipped(object));
     if (missing.length > 0 && (await isEarlierForm(run, source, parts))) left.push(...missing);
   }
 
@@ -78,13 +79,13 @@ export async function findLeftovers(
 }
 
 /** The live object of a record, with its uid. Undefined if it is gone, unclear, or somebody else's by now. */
-export async function findApplied({ lab }: Run, record: AppliedObject): Promise<ObjectRef | undefined> {
+export async function findApplied({ cluster }: Run, record: AppliedObject): Promise<ObjectRef | undefined> {
   const { kind, name, namespace, group } = record;
-  const { mapper } = lab.kubectl;
+  const { mapper } = cluster.kubectl;
   if (group === undefined) mapper.forget(); // another group may have got this kind
   const mapping = resourceOfRecord(preferredVersions(await mapper.all()), record);
   const place = { name, ...(namespace !== '' && { namespace }) };
-  const live = mapping && (await unlessGone(readUnseen<KubernetesObject>(lab, mapping, place)));
+  const live = mapping && (await unlessGone(readUnseen<KubernetesObject>(cluster, mapping, place)));
   if (mapping === undefined || live === undefined) return undefined;
   const isOwn = isAsRecorded(record, live) && controllerOf(live) === undefined && releaseOwning(live) === undefined;
   return isOwn && !live.metadata.deletionTimestamp
@@ -127,7 +128,7 @@ function isSuccessor({ kind, name, namespace }: ObjectRef, old: AppliedObject): 
 
 /** True if the deletion of a Namespace or a definition would take objects that have not left the sources. */
 export async function holdsOthers(
-  { lab }: Run,
+  { cluster }: Run,
   { kind, name }: ObjectRef,
   leaving: readonly AppliedObject[],
   items: readonly RunItem[],
@@ -140,10 +141,10 @@ export async function holdsOthers(
     isNamespace
       ? namespaced && verbs.includes('delete') && group !== 'lab.drydock.dev'
       : `${resource}.${group}` === name;
-  lab.kubectl.mapper.forget(); // a kind may have come since the last run
-  for (const mapping of preferredVersions(await lab.kubectl.mapper.all()).filter(isHeld)) {
+  cluster.kubectl.mapper.forget(); // a kind may have come since the last run
+  for (const mapping of preferredVersions(await cluster.kubectl.mapper.all()).filter(isHeld)) {
     if (!isNamespace && items.some(({ ref }) => ref.kind === mapping.kind)) return true;
-    const listed = await readUnseen<KubernetesList>(lab, mapping, { namespace: isNamespace ? name : undefined });
+    const listed = await readUnseen<KubernetesList>(cluster, mapping, { namespace: isNamespace ? name : undefined });
     const kind = { apiVersion: apiVersionOf(mapping), kind: mapping.kind };
     const isOther = (live: KubernetesObject): boolean =>
       !live.metadata.ownerReferences?.length &&

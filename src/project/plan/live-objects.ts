@@ -7,32 +7,32 @@ import {
   type ObjectRef,
   refKey,
 } from '../../kubernetes/api/index.ts';
-import { type AppliedSource, appliedSourcesPath, parseAppliedSources } from '../../formats/messages/index.ts';
+import type { AppliedSource } from '../../formats/messages/index.ts';
 import { unlessGone } from '../../kubernetes/client/index.ts';
 import { readUnseen } from '../apply/send/index.ts';
 import type { Run } from '../run/run.ts';
 
 /** Reads the live objects of a run. */
 export interface LiveObjects {
-  /** Lists each kind of a namespace once. Empty for a kind that the lab lacks. */
+  /** Lists each kind of a namespace once. Empty for a kind that the cluster lacks. */
   list(kind: Omit<ObjectRef, 'name'>): Promise<readonly KubernetesObject[]>;
   get(ref: ObjectRef): Promise<KubernetesObject | undefined>;
-  /** The sources that the lab remembers. */
+  /** The sources that the cluster's records have. */
   readonly records: Promise<readonly AppliedSource[]>;
 }
 
 /** A watch could be behind, so each run lists again. It begins at once with the lists that the last run has needed. */
-export function readLiveObjects({ lab, host }: Run): LiveObjects {
+export function readLiveObjects({ cluster, host }: Run): LiveObjects {
   const lists = new Map<string, Promise<readonly KubernetesObject[]>>();
   const read = async ({
     apiVersion,
     kind,
     namespace,
   }: Omit<ObjectRef, 'name'>): Promise<readonly KubernetesObject[]> => {
-    const resource = await lab.kubectl.mapper.ofKind(apiVersion, kind).catch(() => undefined);
+    const resource = await cluster.kubectl.mapper.ofKind(apiVersion, kind).catch(() => undefined);
     if (resource === undefined || !resource.verbs.includes('list')) return [];
-    const listed = await unlessGone(readUnseen<KubernetesList>(lab, resource, { namespace }));
-    if (listed === undefined) lab.kubectl.mapper.forget(); // its definition was deleted
+    const listed = await unlessGone(readUnseen<KubernetesList>(cluster, resource, { namespace }));
+    if (listed === undefined) cluster.kubectl.mapper.forget(); // its definition was deleted
     return (listed?.items ?? []).map((item) => ({ ...item, apiVersion, kind }));
   };
   const begin = (kind: Omit<ObjectRef, 'name'>): Promise<readonly KubernetesObject[]> => {
@@ -41,7 +41,7 @@ export function readLiveObjects({ lab, host }: Run): LiveObjects {
     lists.set(key, listing);
     return listing;
   };
-  const records = lab.kubectl.api.get(appliedSourcesPath).then(parseAppliedSources);
+  const records = cluster.records.list();
   // Whoever needs one of these gets its error.
   void Promise.allSettled([records, ...[...host.listedKinds.values()].map(begin)]);
   host.listedKinds.clear();

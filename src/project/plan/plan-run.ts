@@ -1,15 +1,15 @@
 import { fieldsOf, jsonEqual, message } from '../../base/index.ts';
 import { type KubernetesObject, refKey, StatusError } from '../../kubernetes/api/index.ts';
-import { addOnOfKind, type ApplyPlan, planApply, type Step, titleOfRef } from '../apply/index.ts';
+import { type ApplyPlan, planApply, type Step, titleOfRef } from '../apply/index.ts';
 import type { PreparedRelease } from '../release/prepare-release.ts';
 import { isUnchanged, refusalOfRelease } from '../release/release-concerns.ts';
 import { describeError, failRun, type Run } from '../run/run.ts';
-import { findStartedJobs, type JobMemory } from './finished-jobs.ts';
+import { findStartedJobs } from './finished-jobs.ts';
 import { findLeftovers, type Leftovers } from './leftovers.ts';
-import { isSettled, type LiveObjects, noteSettled } from './live-objects.ts';
+import { isSettled, noteSettled } from './live-objects.ts';
 import { failForRefusals, placeOfItem } from './refusals.ts';
 import type { Part } from '../render/part.ts';
-import { itemsOfChart, itemsOfManifests, type RunItem } from './run-items.ts';
+import { type ItemSetting, itemsOfChart, itemsOfManifests, type RunItem } from './run-items.ts';
 
 /** All that a run will write. */
 export interface RunPlan {
@@ -27,18 +27,13 @@ export interface RunPlan {
   readonly leftovers: Leftovers;
   /** What an earlier run has started and this one leaves out, with the object if it has a generated name and is left. */
   readonly earlier: ReadonlyMap<RunItem, KubernetesObject | undefined>;
-  readonly jobMemory: JobMemory;
+  /** The objects of the sources that the user has left out. */
+  readonly skipped: ItemSetting['skipped'];
 }
 
 /** Plans all parts as one set. It only reads and sends dry runs. Ends the run if the plan can't be written whole. */
-export async function planRun(
-  run: Run,
-  parts: readonly Part[],
-  images: ReadonlyMap<string, string>,
-  live: LiveObjects,
-  jobMemory: JobMemory,
-): Promise<RunPlan> {
-  const setting = { run, parts, images, live };
+export async function planRun(setting: ItemSetting): Promise<RunPlan> {
+  const { run, parts, skipped, live } = setting;
   const ofParts = await Promise.all(
     parts.map(async (part) => ({
       part,
@@ -49,7 +44,7 @@ export async function planRun(
   );
   const releases = new Map(ofParts.flatMap(({ part, prepared }) => (prepared ? [[part, prepared] as const] : [])));
   const { items, overriding } = await withoutDuplicates(ofParts.flatMap((each) => each.items));
-  for (const prepared of releases.values()) await checkOwnership(prepared, items);
+  for (const prepared of releases.values()) await checkOwnership(run, prepared, items);
   const keys = new Set(items.map(({ ref }) => refKey(ref)));
   for (const key of run.host.settled.keys()) if (!keys.has(key)) run.host.settled.delete(key);
 
@@ -57,12 +52,11 @@ export async function planRun(
   const earlier = await findStartedJobs(
     run,
     items.filter(({ part }) => releases.get(part)?.isSame !== false),
-    jobMemory,
   );
   const wanted = items.filter((item) => !earlier.has(item));
   const [apply, leftovers] = await Promise.all([
     planChanges(run, wanted, releases),
-    findLeftovers(run, parts, items, await live.records),
+    findLeftovers(setting, items, await live.records),
   ]);
   await failForRefusals(apply, items.length);
   await checkOrder(apply, parts);
@@ -71,7 +65,7 @@ export async function planRun(
     (part) => releases.get(part)?.isSame === false || changing.some((item) => item.part === part),
   );
   const duplicates = changing.filter((item) => overriding.has(item));
-  return { parts, items, apply, releases, changed: new Set(changed), duplicates, leftovers, earlier, jobMemory };
+  return { parts, items, apply, releases, changed: new Set(changed), duplicates, leftovers, earlier, skipped };
 }
 
 /** Keeps the last definition of each object. `overriding` are those that differ from an earlier one. */
@@ -94,10 +88,12 @@ async function withoutDuplicates(
   return { items: [...last.values()], overriding };
 }
 
-async function checkOwnership(prepared: PreparedRelease, items: readonly RunItem[]): Promise<void> {
-  const refusal = refusalOfRelease(prepared);
+async function checkOwnership({ cluster }: Run, prepared: PreparedRelease, items: readonly RunItem[]): Promise<void> {
+  // In a shared cluster, the user is asked about all objects that the project has not written.
+  const foreign = prepared.foreign.filter(({ owner }) => owner !== undefined || !cluster.isShared);
+  const refusal = refusalOfRelease({ ...prepared, foreign });
   if (refusal === undefined) return;
-  const item = items.find(({ ref }) => prepared.foreign.some((each) => refKey(each.ref) === refKey(ref)));
+  const item = items.find(({ ref }) => foreign.some((each) => refKey(each.ref) === refKey(ref)));
   failRun(refusal, item && (await placeOfItem(item)));
 }
 
@@ -106,18 +102,19 @@ async function planChanges(
   items: readonly RunItem[],
   releases: RunPlan['releases'],
 ): Promise<ApplyPlan<RunItem>> {
-  const { lab } = run;
+  const { cluster } = run;
   const isDoubtful = ({ role, part, ref, body, live }: RunItem): boolean =>
     role === 'hook' ? releases.get(part)?.isSame === false : !isSettled(run, ref, body, live);
   const doubtful = items.filter(isDoubtful);
 
-  const finding = doubtful.map(({ ref }) => lab.kubectl.mapper.ofKind(ref.apiVersion, ref.kind));
+  const finding = doubtful.map(({ ref }) => cluster.kubectl.mapper.ofKind(ref.apiVersion, ref.kind));
   const lacksKinds = (await Promise.allSettled(finding)).some(({ status }) => status === 'rejected');
-  if (lacksKinds) lab.kubectl.mapper.forget();
-  const served = lacksKinds ? await lab.kubectl.mapper.all() : undefined;
-  const plan = await planApply(lab, doubtful, {
+  if (lacksKinds) cluster.kubectl.mapper.forget();
+  const served = lacksKinds ? await cluster.kubectl.mapper.all() : undefined;
+  const plan = await planApply(cluster, doubtful, {
     replacesBuilds: true,
-    addOnOf: (kind) => served && addOnOfKind(served, kind),
+    addOnOf: (kind) => served && cluster.addOnOf(served, kind),
+    readOpenPorts: cluster.readOpenPorts,
   });
 
   for (const step of plan.steps) {
@@ -158,4 +155,13 @@ async function checkOrder({ steps }: ApplyPlan<RunItem>, parts: readonly Part[])
     );
     failRun(reason, await placeOfItem(early.item));
   }
+}
+
+/** The namespaces that neither the cluster nor a source has. A release needs its own for its revisions. */
+export function missingNamespacesOf({ apply, releases, items }: RunPlan): readonly string[] {
+  const isInSources = (name: string): boolean => items.some(({ ref }) => ref.kind === 'Namespace' && ref.name === name);
+  const ofReleases = [...releases.values()].flatMap(({ isNamespaceMissing, draft: { release } }) =>
+    isNamespaceMissing && !isInSources(release.namespace) ? release.namespace : [],
+  );
+  return [...new Set([...apply.newNamespaces, ...ofReleases])];
 }

@@ -5,13 +5,14 @@ import { lastAppliedOf } from '../../tools/kubectl/index.ts';
 import { type PlanItem, refOfItem } from '../apply/index.ts';
 import { withBuiltImages, withReplicas } from '../apply/send/index.ts';
 import { objectsOfDefinitions, withKindsOf } from '../release/draft-release.ts';
-import { editWorkloads, workloadsOf } from '../release/edit-objects.ts';
+import { editObjects, editWorkloads, workloadsOf } from '../release/edit-objects.ts';
 import { prepareDraft, type PreparedRelease } from '../release/prepare-release.ts';
 import type { ReleaseObject } from '../release/release-objects.ts';
 import { textOfRelease } from '../release/same-rendering.ts';
 import { startOf } from '../sources/rendering.ts';
 import { describeError, failRun, type Run } from '../run/run.ts';
 import { foreseenCluster } from '../render/foreseen-cluster.ts';
+import { isAmong, type ProjectObject } from '../render/project-objects.ts';
 import type { LiveObjects } from './live-objects.ts';
 import type { ChartState, Part } from '../render/part.ts';
 
@@ -31,6 +32,7 @@ export interface RunItem extends PlanItem {
 export interface ItemSetting {
   readonly run: Run;
   readonly parts: readonly Part[];
+  readonly skipped: readonly ProjectObject[];
   readonly live: LiveObjects;
   /** The build of each own image. */
   readonly images: ReadonlyMap<string, string>;
@@ -39,16 +41,19 @@ export interface ItemSetting {
 /** The items of a source that is applied as `kubectl apply` does. */
 export function itemsOfManifests(setting: ItemSetting, part: Part): Promise<readonly RunItem[]> {
   const { namespace } = part.source;
+  const isSkipped = isAmong(setting.skipped);
   return Promise.all(
-    part.objects.map(async (object): Promise<RunItem> => {
-      const body = withBuiltImages(object, setting.images);
-      const ref = await placeObject(setting, body, namespace);
-      const live = await setting.live.get(ref);
-      const applied = live && parseLastApplied(live);
-      const keepsReplicas = await isAutoscaled(setting, ref, body);
-      const deletesFirst = isChangedJob(ref, body, applied);
-      return { body, ref, part, role: 'manifest', live, applied, namespace, keepsReplicas, deletesFirst };
-    }),
+    part.objects
+      .filter((object) => !isSkipped(object))
+      .map(async (object): Promise<RunItem> => {
+        const body = withBuiltImages(object, setting.images);
+        const ref = await placeObject(setting, body, namespace);
+        const live = await setting.live.get(ref);
+        const applied = live && parseLastApplied(live);
+        const keepsReplicas = await isAutoscaled(setting, ref, body);
+        const deletesFirst = isChangedJob(ref, body, applied);
+        return { body, ref, part, role: 'manifest', live, applied, namespace, keepsReplicas, deletesFirst };
+      }),
   );
 }
 
@@ -71,9 +76,12 @@ export async function itemsOfChart(
     const before = replicasOf(deployed.get(refKey(ref)));
     replicas.set(refKey(ref), before === replicasOf(await setting.live.get(ref)) ? before : undefined);
   }
-  const release = editWorkloads(chart.drafted.release, (workload) => {
-    const built = withBuiltImages(workload, setting.images);
-    return replicas.has(keyOf(workload)) ? withReplicas(built, replicas.get(keyOf(workload))) : built;
+  const isSkipped = isAmong(setting.skipped);
+  const edit = setting.skipped.some((object) => object.part.source === part.source) ? editObjects : editWorkloads;
+  const release = edit(chart.drafted.release, (object) => {
+    const adapted = isSkipped(object) ? undefined : setting.run.cluster.adapt(object);
+    const built = adapted && withBuiltImages(adapted, setting.images);
+    return built && replicas.has(keyOf(object)) ? withReplicas(built, replicas.get(keyOf(object))) : built;
   });
 
   const isKnown = chart.prepared?.isSame && textOfRelease(chart.prepared.draft.release) === textOfRelease(release);
@@ -105,8 +113,8 @@ function prepare(
 /** An unknown kind counts as namespaced, unless a source defines it otherwise. */
 async function placeObject({ run, parts }: ItemSetting, body: JsonObject, namespace: string): Promise<ObjectRef> {
   const ref = refOfItem({ body }, namespace);
-  const find = ({ mapper }: Pick<Run['lab']['kubectl'], 'mapper'>) => mapper.ofKind(ref.apiVersion, ref.kind);
-  const mapping = await find(run.lab.kubectl)
+  const find = ({ mapper }: Pick<Run['cluster']['kubectl'], 'mapper'>) => mapper.ofKind(ref.apiVersion, ref.kind);
+  const mapping = await find(run.cluster.kubectl)
     .catch(() => find(foreseenCluster(run, namespace, parts)))
     .catch(() => undefined);
   return mapping?.namespaced === false ? refOfItem({ body }, undefined) : ref;

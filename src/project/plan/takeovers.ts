@@ -1,12 +1,15 @@
 /** Finds what a run would take away although it has not left the sources: builds, and objects of others. */
 import { type Message, message } from '../../base/index.ts';
 import { dockerNameOf, hasBuildSuffix, withoutBuildSuffix } from '../../formats/index.ts';
-import { isRecordOf, type ProjectSource } from '../../formats/messages/index.ts';
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
+import { releaseOwning } from '../release/ownership.ts';
+import type { RunItem } from './run-items.ts';
+import { type AppliedObject, isRecordOf, type ProjectSource } from '../../formats/messages/index.ts';
 import { appliedStampOf, recordOf } from '../../tools/kubectl/index.ts';
 import { mountedSource } from '../../tools/shared/index.ts';
 import { type PlanConcern, titleOfRef } from '../apply/index.ts';
 import { containerImagesOf } from '../apply/send/index.ts';
-import { isInFolder, isSameFile, withoutLinks } from '../files/paths.ts';
+import { isInFolder, withoutLinks } from '../files/paths.ts';
 import type { ProjectFiles } from '../files/project-files.ts';
 import type { PreparedRelease } from '../release/prepare-release.ts';
 import { listObjects } from '../release/release-concerns.ts';
@@ -44,7 +47,7 @@ export async function checkDroppedHolders(run: Run, { releases, items }: RunPlan
             'The upgrade of {0} would delete {1}, and other objects would go too. Nothing was changed. Delete those first, or keep it with: {2}',
             draft.release.name,
             titleOfRef(ref),
-            `kubectl annotate ${typedName(ref)} helm.sh/resource-policy=keep`,
+            run.cluster.scope(['kubectl', 'annotate', typedName(ref), 'helm.sh/resource-policy=keep']).join(' '),
           ),
         );
   }
@@ -58,14 +61,7 @@ export async function concernOfOtherRelease(
 ): Promise<PlanConcern | undefined> {
   const { files } = run.host.machine;
   const mounted = async (folder: string): Promise<string> => (await files.mountedPath?.(folder)) ?? folder;
-  const isOtherFolder = async (recorded: string): Promise<boolean> => {
-    const folder = files.mountedPath ? await files.mountedPath(recorded) : recorded;
-    // The lab's terminal sees only the open folders, so one that it lacks may still exist.
-    if (folder === undefined) return true;
-    const exists = (await files.stat(folder).catch(() => undefined)) !== undefined;
-    return exists && !(await isSameFile(files, folder, prepared.source.folder));
-  };
-  const found = await findReleaseOrigin(prepared, leftovers.records, isOtherFolder);
+  const found = await findReleaseOrigin(files, prepared, leftovers.records);
   const origin = found.type === 'other' ? { ...found, folder: await mounted(found.folder) } : found;
 
   const { name, namespace } = prepared.draft.release;
@@ -76,7 +72,7 @@ export async function concernOfOtherRelease(
         name,
         shownPath(run, origin.folder),
         listObjects(prepared.deleted),
-        `helm uninstall ${name} -n ${namespace}`,
+        run.cluster.scope(['helm', 'uninstall', name, '-n', namespace]).join(' '),
       ),
     );
   const concern = concernOfOrigin(prepared, origin, (folder) => shownPath(run, folder));
@@ -87,32 +83,74 @@ export async function concernOfOtherRelease(
 export async function concernOfOtherProjects(
   run: Run,
   project: ProjectFiles,
-  { apply, parts, leftovers }: RunPlan,
+  plan: RunPlan,
 ): Promise<PlanConcern | undefined> {
-  const { files } = run.host.machine;
-  const otherFolderOf = async (source: ProjectSource): Promise<string | undefined> => {
-    const { folder = source.folder } = (await mountedSource(files, source)) ?? {};
-    if (parts.some((part) => part.source.folder === folder)) return undefined;
-    const real = await withoutLinks(files, folder);
-    for (const part of parts)
-      if (isInFolder(files, await withoutLinks(files, appFolderOf(project, part.source.folder)), real))
-        return undefined;
-    return (await files.stat(folder).catch(() => undefined)) && folder;
-  };
-
   const lines: Message[] = [];
-  for (const { source, objects } of leftovers.records) {
-    const taken = apply.steps.filter(
-      ({ item: { ref, live, part } }) =>
-        live !== undefined &&
-        part.chart === undefined &&
-        objects.some((each) => isRecordOf(each, ref) && [undefined, appliedStampOf(live)].includes(each.stamp)),
-    );
-    const folder = taken.length === 0 ? undefined : await otherFolderOf(source);
+  for (const { source, objects } of plan.leftovers.records) {
+    const taken = plan.apply.steps.filter(({ item }) => item.part.chart === undefined && isRecordedIn(objects, item));
+    const folder = taken.length === 0 ? undefined : await otherFolderOf(run, project, plan, source);
     if (folder === undefined) continue;
     const names = listObjects(taken.map(({ item }) => item.ref));
     lines.push(message('Applied from {0}: {1}', shownPath(run, folder), names));
   }
   if (lines.length === 0) return undefined;
   return { headline: message('This run replaces objects of another project.'), lines, button: message('Replace') };
+}
+
+/** The objects of the run that exist, although its project has not written them. Ends the run at one of another release. */
+export async function concernOfAdoption(
+  run: Run,
+  project: ProjectFiles,
+  plan: RunPlan,
+): Promise<PlanConcern | undefined> {
+  const own: AppliedObject[] = [];
+  for (const { source, objects } of plan.leftovers.records)
+    if ((await otherFolderOf(run, project, plan, source)) === undefined) own.push(...objects);
+
+  const found: ObjectRef[] = [];
+  for (const item of plan.items) {
+    const owner = item.live && releaseOwning(item.live);
+    const release = plan.releases.get(item.part)?.draft.release;
+    if (owner === undefined && item.live !== undefined && !isRecordedIn(own, item)) found.push(item.ref);
+    if (owner === undefined || (owner.name === release?.name && owner.namespace === release.namespace)) continue;
+    const reason = message(
+      '{0} belongs to the release {1} in the namespace {2}. Nothing was changed.',
+      titleOfRef(item.ref),
+      owner.name,
+      owner.namespace,
+    );
+    failRun(reason, await placeOfItem(item));
+  }
+  if (found.length === 0) return undefined;
+  return {
+    headline: message('The cluster has objects of these names already.'),
+    lines: [
+      message('{0}', listObjects(found)),
+      message(
+        'Run has no record that this project has written them. If it takes them over, it updates them from now on.',
+      ),
+    ],
+    button: message('Take Them Over'),
+  };
+}
+
+/** False if somebody has created the object again, or has applied another manifest to it. */
+const isRecordedIn = (records: readonly AppliedObject[], { ref, live }: RunItem): boolean =>
+  live !== undefined &&
+  records.some((each) => isRecordOf(each, ref) && [undefined, appliedStampOf(live)].includes(each.stamp));
+
+/** The folder of a recorded source, if it still exists and is of another app. */
+async function otherFolderOf(
+  { host: { machine } }: Run,
+  project: ProjectFiles,
+  { parts }: RunPlan,
+  source: ProjectSource,
+): Promise<string | undefined> {
+  const { files } = machine;
+  const { folder = source.folder } = (await mountedSource(files, source)) ?? {};
+  if (parts.some((part) => part.source.folder === folder)) return undefined;
+  const real = await withoutLinks(files, folder);
+  for (const part of parts)
+    if (isInFolder(files, await withoutLinks(files, appFolderOf(project, part.source.folder)), real)) return undefined;
+  return (await files.stat(folder).catch(() => undefined)) && folder;
 }

@@ -8,13 +8,25 @@ import { keepBuiltImages } from '../apply/send/index.ts';
 /** Only such documents can be edited, so the others are not parsed. */
 const workloadWords = /containers|replicas/;
 
+const writeEvents: readonly string[] = ['pre-install', 'post-install', 'pre-upgrade', 'post-upgrade'];
+
+/** Undefined leaves the object out. */
+type Edit = (object: JsonObject) => JsonObject | undefined;
+
 /** Edits the workloads of a revision, also those of its hooks. Other documents keep their text. */
-export function editWorkloads(release: Release, edit: (workload: JsonObject) => JsonObject): Release {
+export const editWorkloads = (release: Release, edit: Edit): Release =>
+  editDocuments(release, (text) => (workloadWords.test(text) ? editDocument(text, edit) : text));
+
+/** Edits all objects of a revision, also those of its hooks. */
+export const editObjects = (release: Release, edit: Edit): Release =>
+  editDocuments(release, (text) => editDocument(text, edit));
+
+function editDocuments(release: Release, edit: (text: string) => string): Release {
   const rendered = asRendered(release);
   const { manifest: text = '', hooks: renderedHooks = [] } = rendered;
   const documents = splitManifests(text).map((document) => document.text);
-  const edited = documents.map((document) => editDocument(document, edit));
-  const hooks = rendered.hooks?.map((hook) => ({ ...hook, manifest: editDocument(hook.manifest, edit) }));
+  const edited = documents.map(edit);
+  const hooks = rendered.hooks?.map((hook) => ({ ...hook, manifest: edit(hook.manifest) }));
   if (jsonEqual(documents, edited) && jsonEqual(hooks, rendered.hooks)) return rendered;
 
   const manifest = edited.map((document) => `---\n${document.trimEnd()}\n`).join('');
@@ -52,13 +64,24 @@ export const manifestObjectsOf = ({ manifest = '' }: Release): readonly JsonObje
     .map(({ text }) => parse(text))
     .filter((object) => object !== undefined);
 
-function editDocument(text: string, edit: (workload: JsonObject) => JsonObject): string {
-  const object = workloadWords.test(text) ? parse(text) : undefined;
+/** The objects of a revision, and the hooks that an install or an upgrade runs. */
+export function sentObjectsOf(release: Release): readonly JsonObject[] {
+  const hooks = (release.hooks ?? []).filter(({ events = [] }) => events.some((event) => writeEvents.includes(event)));
+  const ofHooks = hooks.map(({ manifest }) => parse(manifest)).filter((object) => object !== undefined);
+  return [...manifestObjectsOf(release), ...ofHooks].flatMap((object) =>
+    isList(object) ? objectsOf(object['items']) : [object],
+  );
+}
+
+function editDocument(text: string, edit: Edit): string {
+  const object = parse(text);
   if (object === undefined) return text;
-  const edited = isList(object) ? { ...object, items: objectsOf(object['items']).map(edit) } : edit(object);
+  const edited = isList(object)
+    ? { ...object, items: objectsOf(object['items']).flatMap((item) => edit(item) ?? []) }
+    : edit(object);
   if (jsonEqual(object, edited)) return text;
   const [source = ''] = /^# Source: .*\n/.exec(text) ?? [];
-  return source + toYaml(edited);
+  return source + (edited === undefined ? '' : toYaml(edited));
 }
 
 function parse(text: string): JsonObject | undefined {

@@ -1,20 +1,18 @@
 /** Tells whether a stored release came from the chart that would upgrade it. Two projects often use one name. */
 import { message } from '../../base/index.ts';
 import { type AppliedSource, isRecordOf } from '../../formats/messages/index.ts';
+import { isOtherFolder } from '../files/paths.ts';
 import type { PreparedRelease } from './prepare-release.ts';
 import type { ReleaseConcern } from './release-concerns.ts';
 
 /** `own` is also an install, and a chart whose earlier folder is gone, as after a move. */
 export type ReleaseOrigin = { readonly type: 'own' | 'unknown' } | { readonly type: 'other'; readonly folder: string };
 
-/** Resolves with true if a recorded folder exists, and is not that of the chart. */
-export type IsOtherFolder = (recorded: string) => Promise<boolean>;
-
 /** Looks the release's objects up in the lab's record of applied sources. */
 export async function findReleaseOrigin(
-  { draft: { base }, deleted, objects }: PreparedRelease,
+  files: Parameters<typeof isOtherFolder>[0],
+  { draft: { base }, deleted, objects, source: own }: PreparedRelease,
   records: readonly AppliedSource[],
-  isOtherFolder: IsOtherFolder,
 ): Promise<ReleaseOrigin> {
   if (base === undefined) return { type: 'own' };
   const ofRelease = records.filter(
@@ -25,7 +23,8 @@ export async function findReleaseOrigin(
   // The record also has objects of earlier revisions, which are gone. Those that the upgrade deletes surely exist.
   for (const ref of [...deleted, ...objects.map((object) => object.ref)]) {
     const folder = ofRelease.find((record) => record.objects.some((each) => isRecordOf(each, ref)))?.source.folder;
-    if (folder !== undefined) return (await isOtherFolder(folder)) ? { type: 'other', folder } : { type: 'own' };
+    if (folder !== undefined)
+      return (await isOtherFolder(files, folder, own.folder)) ? { type: 'other', folder } : { type: 'own' };
   }
   return { type: 'unknown' };
 }

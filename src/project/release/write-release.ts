@@ -5,6 +5,7 @@ import {
   historyOf,
   install,
   installDefinitions,
+  type Manner,
   type Release,
   rollBack,
   saveRevision,
@@ -17,12 +18,11 @@ import { type Draft, usualManner } from './draft-release.ts';
 export async function writeRelease(
   cluster: Cluster,
   draft: Draft,
-  forcesConflicts: boolean,
-  timeoutMs = usualManner.timeoutMs,
+  flags: Partial<Pick<Manner, 'forcesConflicts' | 'takesOwnership' | 'timeoutMs'>>,
 ): Promise<void> {
   const { release, base, last, definitions } = draft;
   await historyUnlessChanged(cluster, release.name, stampOf(last));
-  const manner = { ...usualManner, forcesConflicts, timeoutMs };
+  const manner = { ...usualManner, ...flags };
   if (base !== undefined) return upgrade(cluster, base, release, manner);
   if (definitions.length > 0) await installDefinitions(cluster, definitions, true);
   await install(cluster, release, manner, { createsNamespace: true, replaced: last });

@@ -11,20 +11,20 @@ import type { Part } from './part.ts';
 const addOnKinds = [applications, ...Object.values(gatewayResources)];
 
 /**
- * The lab as a chart will find it when the earlier sources are written: it has their kinds, and `lookup` finds their
+ * The cluster as a chart will find it when the earlier sources are written: it has their kinds, and `lookup` finds their
  * objects. It also maps the kinds of add-ons, so that the plan can offer those.
  */
-export function foreseenCluster({ lab }: Run, namespace: string, earlier: readonly Part[]): Cluster {
+export function foreseenCluster({ cluster }: Run, namespace: string, earlier: readonly Part[]): Cluster {
   const coming = earlier.flatMap((part) =>
     objectsOfPart(part).map((object) => ({ object, namespace: part.source.namespace })),
   );
-  const cluster = withKindsOf(
+  const helm = withKindsOf(
     coming.map(({ object }) => object),
-    lab.helm(namespace),
+    cluster.helm(namespace),
   );
 
   const ofKind: Cluster['mapper']['ofKind'] = (apiVersion, kind) =>
-    cluster.mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
+    helm.mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
       const known = addOnKinds.find((each) => each.kind === kind && apiVersion.startsWith(`${each.group}/`));
       if (known === undefined) throw error;
       return { ...mappingOfKind(apiVersion, kind, known.namespaced), resource: known.resource };
@@ -39,11 +39,11 @@ export function foreseenCluster({ lab }: Run, namespace: string, earlier: readon
     });
     return found && asStored(found.object, mapping.namespaced ? wanted : undefined);
   };
-  return { ...cluster, mapper: { ...cluster.mapper, ofKind }, lookUp };
+  return { ...helm, mapper: { ...helm.mapper, ofKind }, lookUp };
 }
 
 /** All objects of a source, apart from a chart's hooks. */
-export const objectsOfPart = ({ objects, chart }: Part): readonly JsonObject[] =>
+const objectsOfPart = ({ objects, chart }: Part): readonly JsonObject[] =>
   chart === undefined ? objects : [...objects, ...manifestObjectsOf(chart.drafted.release)];
 
 /** The server keeps a Secret's `stringData` as `data`. */

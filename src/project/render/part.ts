@@ -12,6 +12,8 @@ export interface Part {
   readonly objects: readonly JsonObject[];
   /** At least those objects that have containers, and the autoscalers. */
   readonly workloads: readonly JsonObject[];
+  /** All that a run may write of it. Of a chart, that is its objects, and the hooks of an install or an upgrade. */
+  sentObjects(): readonly JsonObject[];
   /** For origins. */
   rendering(): Promise<Rendering>;
   /** Only for a chart. */

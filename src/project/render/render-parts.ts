@@ -1,16 +1,22 @@
 import { lazyLoad, message } from '../../base/index.ts';
 import type { ChartSource, ProjectSource } from '../../formats/messages/index.ts';
-import { type JsonObject, type KubernetesList, resourceRefs } from '../../kubernetes/api/index.ts';
+import {
+  type JsonObject,
+  type KubernetesList,
+  type KubernetesObject,
+  resourceRefs,
+} from '../../kubernetes/api/index.ts';
 import type { Release } from '../../tools/helm/index.ts';
 import { withDownloads } from '../../tools/kubectl/index.ts';
 import { readUnseen } from '../apply/send/index.ts';
 import { isSamePath } from '../files/paths.ts';
 import { draftAfter, draftRelease, objectsOfDefinitions } from '../release/draft-release.ts';
-import { asRendered, workloadsOf } from '../release/edit-objects.ts';
+import { asRendered, sentObjectsOf, workloadsOf } from '../release/edit-objects.ts';
 import { sourceOfDraft } from '../release/prepare-release.ts';
 import type { ValuePath } from '../release/supplied-values.ts';
 import { renderSource } from '../sources/render-source.ts';
 import type { RenderFailure } from '../sources/rendering.ts';
+import { askAboutStoredRelease } from '../ask/stored-release.ts';
 import { describeError, failRun, type Run } from '../run/run.ts';
 import { foreseenCluster } from './foreseen-cluster.ts';
 import type { ChartState, KnownRendering, Part } from './part.ts';
@@ -21,7 +27,10 @@ export async function renderParts(run: Run, sources: readonly ProjectSource[]): 
   const { host } = run;
   // A failure must not hide the files of the later sources from a watcher.
   for (const source of sources) for (const path of pathsOf(run, source)) run.inputs.add(path);
-  const placed = sources.map((source) => ({ ...source, namespace: source.namespace ?? 'default' }));
+  const placed = sources.map((source) => ({
+    ...source,
+    namespace: source.namespace ?? run.cluster.credentials.namespace,
+  }));
   const current = await Promise.all(placed.map((source) => currentRendering(run, source)));
 
   const parts: Part[] = [];
@@ -98,33 +107,50 @@ async function render(
       source,
     );
     if ('failure' in rendering) return fail(rendering.failure);
-    const { objects } = rendering;
-    return { part: { source, objects, workloads: objects, rendering: async () => rendering }, reads, earlier };
+    const objects = adaptAll(run, rendering.objects);
+    const part = { source, objects, workloads: objects, sentObjects: () => objects, rendering: async () => rendering };
+    return { part, reads, earlier };
   }
 
-  const stamp = await readReleaseStamp(run, source);
-  run.lab.kubectl.mapper.forget(); // a chart may ask which kinds there are
-  const cluster = foreseenCluster(run, source.namespace, earlier);
+  const secrets = await listRevisions(run, source);
+  const stamp = (await askAboutStoredRelease(run, source, secrets))
+    ? await readReleaseStamp(run, source)
+    : stampOf(secrets);
+  run.cluster.kubectl.mapper.forget(); // a chart may ask which kinds there are
+  const helm = foreseenCluster(run, source.namespace, earlier);
   const drafted = await draftRelease(
-    { ...cluster, machine: { ...cluster.machine, files: reads.files } },
+    { ...helm, machine: { ...helm.machine, files: reads.files } },
     source,
     forgotten,
   ).catch((error: unknown) => failRun(describeError(error)));
   if ('failure' in drafted) return fail(drafted.failure);
   const chart: ChartState = { source, drafted, stamp };
+  let sent: readonly JsonObject[] | undefined;
   const part: Part = {
     source,
     chart,
     objects: objectsOfDefinitions(drafted.definitions) as readonly JsonObject[],
-    workloads: workloadsOf(asRendered(drafted.release)),
+    workloads: adaptAll(run, workloadsOf(asRendered(drafted.release))),
+    sentObjects: () => (sent ??= adaptAll(run, sentObjectsOf(asRendered(drafted.release)))),
     rendering: () => renderSource({ files: machine.files }, sourceOfDraft(chart.drafted, source)),
   };
   return { part, reads, earlier };
 }
 
+const adaptAll = ({ cluster }: Run, objects: readonly JsonObject[]): readonly JsonObject[] =>
+  objects.map(cluster.adapt).filter((object) => object !== undefined);
+
+const readReleaseStamp = async (run: Run, source: ChartSource): Promise<string> =>
+  stampOf(await listRevisions(run, source));
+
 /** Each operation of Helm writes a Secret that is not superseded, or deletes it. */
-async function readReleaseStamp({ lab }: Run, { release, namespace }: ChartSource): Promise<string> {
+async function listRevisions(
+  { cluster }: Run,
+  { release, namespace }: ChartSource,
+): Promise<readonly KubernetesObject[]> {
   const labelSelector = `owner=helm,name=${release},status!=superseded`;
-  const { items } = await readUnseen<KubernetesList>(lab, resourceRefs.Secret, { namespace }, { labelSelector });
-  return items.map(({ metadata }) => `${metadata.uid} ${metadata.resourceVersion}`).join();
+  return (await readUnseen<KubernetesList>(cluster, resourceRefs.Secret, { namespace }, { labelSelector })).items;
 }
+
+const stampOf = (secrets: readonly KubernetesObject[]): string =>
+  secrets.map(({ metadata }) => `${metadata.uid} ${metadata.resourceVersion}`).join();

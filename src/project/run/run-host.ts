@@ -1,15 +1,16 @@
-import { type Disposable, jsonEqual } from '../../base/index.ts';
+import type { Disposable } from '../../base/index.ts';
 import type { JsonObject, ObjectRef } from '../../kubernetes/api/index.ts';
-import { findLabAccess, type LabAccess } from '../../tools/docker/index.ts';
-import { loadKubeconfig, type Machine, noLabError } from '../../tools/shared/index.ts';
-import { createImageHost, type ImageHost } from '../images/index.ts';
+import type { Machine } from '../../tools/shared/index.ts';
+import type { ClusterAdapter } from '../clusters/cluster.ts';
+import { createLabCluster } from '../clusters/lab/lab-cluster.ts';
 import type { ProjectFile } from '../files/project-files.ts';
-import { connectLab, type LabConnection } from '../clusters/connection.ts';
+import { createImageHost, type ImageHost } from '../images/image-host.ts';
 import type { KnownRendering } from '../render/part.ts';
 
 /** What lasts from one run to the next. It serves one run at a time, and holds only what the last one has used. */
 export interface RunHost extends Disposable {
   readonly machine: Machine;
+  readonly cluster: ClusterAdapter;
   readonly images: ImageHost;
   projectFiles: readonly ProjectFile[];
   /** By the source as JSON. */
@@ -22,8 +23,6 @@ export interface RunHost extends Disposable {
   readonly kept: Set<string>;
   /** So many runs in a row have left their clean-up to the next one. */
   postponedCleanUps: number;
-  /** The lab as its administrator. Rejects with LabUnreachable if there is no lab. A stopped one fails at a request. */
-  connect(): Promise<LabConnection>;
 }
 
 /** A manifest, and the live object as it was when a write of that manifest would have changed nothing. */
@@ -32,32 +31,25 @@ interface SettledObject {
   readonly live: JsonObject;
 }
 
-/** Connects at the first run. The machine's KUBECONFIG must be the lab's own file, unless it has `labAccess`. */
-export function createRunHost(machine: Machine & { readonly labAccess?: LabAccess }): RunHost {
-  const images = createImageHost(machine);
-  let connection: LabConnection | undefined;
+/** Connects at the first run, and disposes of the cluster with itself. */
+export function createRunHost(machine: Machine, cluster: ClusterAdapter = createLabCluster(machine)): RunHost {
   return {
     machine,
-    images,
+    cluster,
+    images: createImageHost(machine),
     projectFiles: [],
     renderings: new Map(),
     settled: new Map(),
     listedKinds: new Map(),
     kept: new Set(),
     postponedCleanUps: 0,
-    async connect() {
-      // A lab that has started again may have another port, and a new one has other certificates.
-      const { apiServer } = await findLabAccess(machine).catch(async () => {
-        throw noLabError(await loadKubeconfig(machine, ''), machine.errors.t);
-      });
-      if (connection !== undefined && jsonEqual(connection.server, apiServer)) return connection;
-      connection?.dispose();
-      connection = connectLab(machine, apiServer);
-      return connection;
-    },
-    dispose() {
-      connection?.dispose();
-      images.dispose();
-    },
+    dispose: () => cluster.dispose(),
   };
+}
+
+/** A host for a context of the user's kubeconfig, or without one for the lab. */
+export async function createHostFor(machine: Machine, context: string | undefined): Promise<RunHost> {
+  if (context === undefined) return createRunHost(machine);
+  const { createLocalCluster } = await import('../clusters/local/local-cluster.ts');
+  return createRunHost(machine, createLocalCluster(machine, context));
 }

@@ -2,20 +2,17 @@ import { type Message, message, MessageError, messageOf } from '../../base/index
 import type { SourcePlace } from '../../formats/index.ts';
 import type {
   AppliedObject,
-  ProjectSource,
+  RunChoice,
   RunEvent,
   RunOutcome,
   RunQuestion,
   RunRequest,
   RunResult,
 } from '../../formats/messages/index.ts';
-import type { KubernetesObject, ObjectRef } from '../../kubernetes/api/index.ts';
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import { hintOf } from '../../tools/helm/index.ts';
-import type { Recipe } from '../images/find-recipes.ts';
-import type { LabSession } from '../clusters/session.ts';
-import type { Part } from '../render/part.ts';
+import type { RunCluster } from '../clusters/cluster.ts';
 import type { RunHost } from './run-host.ts';
-import type { RunMemory } from '../clusters/run-memory.ts';
 
 /** How a run talks to its caller. */
 export interface RunOptions {
@@ -28,51 +25,32 @@ export interface RunOptions {
   readonly signal?: AbortSignal | undefined;
   /** Ends only the wait for the app, because another run follows. The outcome is then `cancelled`. */
   readonly outdated?: AbortSignal | undefined;
-  /** Set if the run starts a project for a trial. It then writes no manifests for a Dockerfile. */
-  readonly trial?: TrialHooks | undefined;
 }
 
-/** What a trial adds to a run. */
-interface TrialHooks {
-  /** Takes the place of the lab's. */
-  readonly memory: RunMemory;
-  /** Called before any build or question about images. It may end the run. */
-  onRendered(lab: LabSession, parts: readonly Part[]): Promise<void>;
-  /** Called before any build. */
-  onImages(images: OtherImages): Promise<void>;
-  /** Gets all objects of the project, apart from the hooks of charts. */
-  onWritten(objects: readonly WrittenObject[]): void;
+/** What differs between the commands that run a project. */
+export interface Verb {
+  /** What its advice says to type. */
+  readonly command: string;
+  /** True if it may write a file into the project. */
+  readonly writesFiles: boolean;
+  /** True if the app stays for the user, who then learns its addresses, and how to give it its builds by hand. */
+  readonly isForUse: boolean;
 }
 
-/** The images of a project that are not built. */
-export interface OtherImages {
-  readonly others: readonly string[];
-  /** True if the user has said that this image comes from its registry. */
-  isPulled(image: string): boolean;
-}
-
-/** An object of a project in the lab. */
-export interface WrittenObject {
-  readonly ref: ObjectRef;
-  /** As the server had it just after the write: with its defaults, its namespace and the built images. */
-  readonly object: KubernetesObject;
-  /** With the namespace that it was given. */
-  readonly source: ProjectSource;
-  /** What its own images were built from. */
-  readonly builds?: readonly (Pick<Recipe, 'context' | 'dockerfile' | 'text'> & { readonly image: string })[];
-}
-
-/** What all steps of one run share. */
+/** What all stages of one run share. */
 export interface Run extends RunOptions {
   readonly host: RunHost;
   readonly request: RunRequest;
-  readonly lab: LabSession;
+  readonly verb: Verb;
+  readonly cluster: RunCluster;
   readonly signal: AbortSignal;
-  /** The result's `inputs`. Each step adds what it has read, also if it fails. */
+  /** The result's `inputs`. Each stage adds what it has read, also if it fails. */
   readonly inputs: Set<string>;
+  /** The result's `workloads`, as the last plan has them. */
+  readonly found: { workloads: readonly AppliedObject[] };
 }
 
-/** Thrown by a step to end the run. */
+/** Thrown by a stage to end the run. */
 export class RunEnd extends Error {
   readonly outcome: RunOutcome;
 
@@ -92,6 +70,17 @@ export function cancelRun(): never {
   throw new RunEnd({ type: 'cancelled' });
 }
 
+/** Asks a question with choices, and resolves with the answer. Ends the run if the user cancels. */
+export async function askChoice(
+  run: Pick<Run, 'ask' | 'signal'>,
+  text: Message,
+  details: readonly Message[],
+  choices: readonly RunChoice[],
+): Promise<RunChoice> {
+  run.signal.throwIfAborted();
+  return choices[Number(await run.ask({ type: 'choice', text, details, choices }))] ?? cancelRun();
+}
+
 /** The words of any error, with Helm's hint. */
 export function describeError(error: unknown): Message {
   if (error instanceof MessageError) return error.reason;
@@ -102,6 +91,10 @@ export function describeError(error: unknown): Message {
 /** One message with a line for each. */
 export const joinLines = (first: Message, ...others: readonly (Message | undefined)[]): Message =>
   others.reduce<Message>((all, line) => (line === undefined ? all : message('{0}\n{1}', all, line)), first);
+
+/** Two sentences in one line. */
+export const joinWords = (first: Message, second: Message | undefined): Message =>
+  second === undefined ? first : message('{0} {1}', first, second);
 
 /** An object as results name it. */
 export const appliedObjectOf = ({ kind, name, namespace = '' }: ObjectRef): AppliedObject => ({

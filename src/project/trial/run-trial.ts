@@ -1,23 +1,42 @@
-import { DisposableStore, type Message, message } from '../../base/index.ts';
-import type { RunOutcome, RunQuestion, TrialEvent, TrialRequest, TrialResult } from '../../formats/messages/index.ts';
+import { type Message, message } from '../../base/index.ts';
+import {
+  isRunSuccess,
+  parseRunAnswers,
+  type RunEvent,
+  type RunOutcome,
+  type RunQuestion,
+  type RunSuccess,
+  type TrialEvent,
+  type TrialRequest,
+  type TrialResult,
+} from '../../formats/messages/index.ts';
 import type { Machine } from '../../tools/shared/index.ts';
 import { createSnapshot } from '../../tools/why/index.ts';
-import { refOfItem, titleOfRef } from '../apply/index.ts';
-import { openSession } from '../clusters/session.ts';
-import type { Part } from '../render/part.ts';
-import { appliedObjectOf, describeError, joinLines, type WrittenObject } from '../run/run.ts';
-import { createRunHost, type RunHost } from '../run/run-host.ts';
-import { runProject } from '../run/run-project.ts';
+import { titleOfRef } from '../apply/index.ts';
+import { describeBlockers, skipFlagsOf } from '../ask/ask-about-blockers.ts';
+import { type Blocker, findBlockers } from '../check/find-blockers.ts';
+import { createLabCluster } from '../clusters/lab/lab-cluster.ts';
+import { readLabAnswers } from '../clusters/lab/lab-answers.ts';
+import { createRunMemory, type RunMemory } from '../clusters/run-memory.ts';
+import type { Session } from '../clusters/session.ts';
+import { findProjectImages, planProjectImages } from '../images/project-images.ts';
 import { readReasons } from '../observe/diagnosis.ts';
+import { observeApp } from '../observe/observe-app.ts';
+import { placeOfItem } from '../plan/refusals.ts';
+import { type ProjectObject, selectObjects } from '../render/project-objects.ts';
+import { renderParts } from '../render/render-parts.ts';
+import { appliedObjectOf, describeError, joinLines, RunEnd, type Verb } from '../run/run.ts';
+import { createRunHost } from '../run/run-host.ts';
+import { findSources, planAndBuild, runStages } from '../run/stages.ts';
+import { writeRun } from '../write/write-run.ts';
 import { startCountingCalls } from './backing/backing-services.ts';
 import { execWith } from './backing/data.ts';
-import { checkKinds } from './check-kinds.ts';
 import { createExplainer, createLocator } from './findings/explainer.ts';
 import { doubtPass, excuseStart, findStandIns, type StandIns } from './lab/stand-ins.ts';
 import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
 import { checkRequest, narrowRequest, TooManyWorkloadsError, type TrialScope } from './narrow-request.ts';
-import { recallAnswers } from './recall-answers.ts';
 import { runScenarios } from './scenarios/run-scenarios.ts';
+import { type WrittenObject, writtenObjectsOf } from './written-objects.ts';
 
 /** What a trial needs of the computer. */
 export interface TrialHost {
@@ -35,6 +54,8 @@ export interface TrialOptions {
 }
 
 type Options = TrialOptions & { readonly signal: AbortSignal };
+
+const verb: Verb = { command: 'drydock trial', writesFiles: false, isForUse: false };
 
 /** Of the answers to a plan's questions, those that are safe where nothing can be lost. Each tells if it is worth a note. */
 const safeAnswers = new Map([
@@ -78,54 +99,86 @@ export const untried = (reason: Message): TrialResult => ({ ...empty, verdict: '
 const empty = { targets: [], scenarios: [], notes: [] } as const;
 
 async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, options: Options): Promise<TrialResult> {
-  const { onEvent, signal } = options;
-  const disposables = new DisposableStore();
-  const runHost = disposables.add(createRunHost(lab.machine));
-  let request: TrialScope = {};
-  let tooMany: TrialResult['tooMany'];
-  let objects: readonly WrittenObject[] = [];
+  const cluster = createLabCluster(lab.machine, await recallAnswers(host.machine));
+  const setting = {
+    host: createRunHost(lab.machine, cluster),
+    request: given.run,
+    verb,
+    signal: options.signal,
+    onEvent: (event: RunEvent) => options.onEvent({ type: 'run', event }),
+    ask: async (question: RunQuestion) => answerSafely(question, options) ?? options.ask(question),
+  };
   let standIns: StandIns = { all: [], unknown: [] };
+  let result: TrialResult | undefined;
+  const { outcome } = await runStages(setting, async (run) => {
+    const chosen = await findSources(run);
+    const selection = await selectObjects(run, await renderParts(run, chosen.sources));
+    const scope = narrow(given, selection.objects, (refusal) => (result = refusal));
+    const own = await findProjectImages(run, chosen, selection.objects);
+    await endAtBlockers(await findBlockers(run, selection, own));
+    const images = await planProjectImages(run, own, selection.objects);
+    standIns = await findStandIns(cluster.builder, images);
+    await startCountingCalls(run.cluster.client);
+    const plan = await planAndBuild(run, chosen, selection, images);
+    const written = await writeRun(run, plan);
+    const started = await observeApp(run, plan, written);
+    for (const text of started.warnings ?? []) run.onEvent({ type: 'note', text });
+    result = doubtPass(await disturb(run.cluster, writtenObjectsOf(plan, written, images), scope, options), standIns);
+    return started;
+  }).finally(() => setting.host.dispose());
+
+  if (result !== undefined || isRunSuccess(outcome)) return result ?? untried(message('No scenario could be tried.'));
+  return outcome.type === 'not-ready' ? excuseStart(resultOfOutcome(outcome), standIns) : resultOfOutcome(outcome);
+}
+
+/** What Run has remembered in the user's lab. New answers last only as long as the trial. */
+async function recallAnswers(machine: Machine): Promise<RunMemory> {
+  const answers = [...(await readLabAnswers(machine))];
+  return createRunMemory(machine.files, async (_, posted) => {
+    answers.unshift(...parseRunAnswers(posted));
+    return answers;
+  });
+}
+
+/** `onTooMany` gets the result from which the user can choose fewer workloads. */
+function narrow(
+  request: TrialRequest,
+  objects: readonly ProjectObject[],
+  onTooMany: (result: TrialResult) => void,
+): TrialScope {
   try {
-    const { outcome } = await runProject(runHost, given.run, {
-      signal,
-      onEvent: (event) => onEvent({ type: 'run', event }),
-      ask: async (question) => answerSafely(question, options) ?? options.ask(question),
-      trial: {
-        memory: await recallAnswers(host.machine),
-        async onRendered(session, parts) {
-          try {
-            request = narrowRequest(given, parts.flatMap(workloadsOfPart));
-          } catch (error) {
-            if (error instanceof TooManyWorkloadsError) tooMany = error.tooMany;
-            throw error;
-          }
-          await checkKinds(session, parts);
-          await startCountingCalls(session.client);
-        },
-        async onImages(images) {
-          standIns = await findStandIns(runHost.images, images);
-        },
-        onWritten(written) {
-          objects = written;
-        },
-      },
-    });
-    if (outcome.type === 'not-ready') return excuseStart(resultOfOutcome(outcome), standIns);
-    if (outcome.type !== 'ready') return { ...resultOfOutcome(outcome), ...(tooMany && { tooMany }) };
-    for (const text of outcome.warnings ?? []) onEvent({ type: 'run', event: { type: 'note', text } });
-    return doubtPass(await disturb(runHost, objects, request, options), standIns);
-  } finally {
-    disposables.dispose();
+    return narrowRequest(
+      request,
+      objects.map(({ ref }) => appliedObjectOf(ref)),
+    );
+  } catch (error) {
+    if (error instanceof TooManyWorkloadsError) onTooMany({ ...untried(error.reason), tooMany: error.tooMany });
+    throw error;
   }
 }
 
-async function disturb(
-  runHost: RunHost,
+/** A trial's lab runs a placeholder for each image that it lacks, so those don't stop it. */
+async function endAtBlockers(all: readonly Blocker[]): Promise<void> {
+  const blockers = all.filter(({ type }) => type !== 'image' && type !== 'placeholder');
+  const [first] = blockers;
+  if (first === undefined) return;
+  const reason = joinLines(
+    message('The lab cannot run all of this project.'),
+    ...describeBlockers(blockers),
+    message(
+      'A trial’s lab has nothing that you have installed in yours. To leave these out, add: {0}',
+      skipFlagsOf(blockers),
+    ),
+  );
+  throw new RunEnd({ type: 'failed', reason, place: await placeOfItem(first.object), isUntried: true });
+}
+
+function disturb(
+  { client, clock, kubectl }: Session,
   written: readonly WrittenObject[],
   request: TrialScope,
   { onEvent, signal }: Options,
 ): Promise<TrialResult> {
-  const { client, clock, kubectl } = openSession(await runHost.connect(), () => undefined);
   return runScenarios({
     client,
     clock,
@@ -144,9 +197,6 @@ async function disturb(
   });
 }
 
-const workloadsOfPart = ({ workloads, source }: Part) =>
-  workloads.map((body) => appliedObjectOf(refOfItem({ body }, source.namespace)));
-
 /** Undefined if only the user knows the answer. */
 function answerSafely(question: RunQuestion, { onEvent }: Options): number | undefined {
   if (question.type !== 'choice' || question.isList) return undefined;
@@ -157,8 +207,8 @@ function answerSafely(question: RunQuestion, { onEvent }: Options): number | und
 }
 
 /** As for `drydock run`, a project that does not build or start has a problem. */
-function resultOfOutcome(outcome: Exclude<RunOutcome, { readonly type: 'ready' }>): TrialResult {
-  if (outcome.type === 'cancelled') return { ...empty, verdict: 'cancelled' };
+function resultOfOutcome(outcome: Exclude<RunOutcome, RunSuccess>): TrialResult {
+  if (outcome.type === 'cancelled' || outcome.type === 'outgrown') return { ...empty, verdict: 'cancelled' };
   const { place } = outcome;
   if (outcome.type === 'failed')
     return { ...empty, verdict: outcome.isUntried ? 'untried' : 'failed', problem: { reason: outcome.reason, place } };

@@ -13,12 +13,15 @@ import { forgetSources } from './record-sources.ts';
 
 /** Deletes objects by their uids, so that a namesake that has come meanwhile stays. */
 export async function deleteObjects(run: Run, refs: readonly ObjectRef[]): Promise<void> {
-  const { lab } = run;
+  const { cluster } = run;
   for (const { ref } of inWriteOrder(refs.map((ref) => ({ ref, body: { kind: ref.kind } }))).toReversed()) {
     run.signal.throwIfAborted();
     run.onEvent({ type: 'step', title: message('Deleting {0}', titleOfRef(ref)), command: deleteCommand(ref) });
     const options = { propagationPolicy: 'Background', preconditions: { uid: ref.uid ?? '' } } as const;
-    await ignoring(['NotFound', 'Conflict'], lab.client.resource(await lab.resourceOf(ref)).delete(ref, options));
+    await ignoring(
+      ['NotFound', 'Conflict'],
+      cluster.client.resource(await cluster.resourceOf(ref)).delete(ref, options),
+    );
   }
   await forgetSources(
     run,
@@ -28,12 +31,12 @@ export async function deleteObjects(run: Run, refs: readonly ObjectRef[]): Promi
 
 /** Deletes the earlier versions of generated ConfigMaps and Secrets, once nothing names them. */
 export async function removeSuperseded(run: Run, { leftovers: { superseded } }: RunPlan): Promise<void> {
-  const { lab } = run;
+  const { cluster } = run;
   const unused: AppliedObject[] = [];
   for (const namespace of new Set(superseded.map((object) => object.namespace))) {
     const own = superseded.filter((object) => object.namespace === namespace);
     const names = await unusedNames(
-      (path) => lab.kubectl.api.text('GET', path),
+      (path) => cluster.kubectl.api.text('GET', path),
       own.map(({ name }) => name),
       namespace,
     );

@@ -1,10 +1,8 @@
 import { jsonEqual } from '../../base/index.ts';
 import {
   type AppliedFile,
-  appliedFilesPath,
   type AppliedObject,
   isRecordOf,
-  limitAppliedFiles,
   parseProjectSource,
   type ProjectSource,
 } from '../../formats/messages/index.ts';
@@ -18,7 +16,7 @@ import type { RunItem } from '../plan/run-items.ts';
 import type { Run } from '../run/run.ts';
 import { hasOnlyNewBuilds } from '../run/commands.ts';
 
-/** Tells the lab where the objects came from, as Apply does, unless it knows that already. Never rejects. */
+/** Records where the objects came from, as Apply does, unless that is known already. Never rejects. */
 export async function recordSources(
   run: Run,
   plan: RunPlan,
@@ -54,14 +52,14 @@ export async function recordSources(
     await post(run, files);
     await forgetSources(run, stale);
   } catch {
-    // the lab is stopped
+    // the cluster is stopped, and the next run asks about what it does not know
   }
 }
 
-/** Tells the lab that these objects have no source any more. */
+/** Records that these objects have no source any more. */
 export async function forgetSources(run: Run, objects: readonly AppliedObject[]): Promise<void> {
   if (objects.length === 0) return;
-  const appliedAtMs = Math.floor(run.lab.clock.nowMs());
+  const appliedAtMs = Math.floor(run.cluster.clock.nowMs());
   await post(run, [
     {
       id: 'drydock run',
@@ -76,12 +74,12 @@ export async function forgetSources(run: Run, objects: readonly AppliedObject[])
   ]);
 }
 
-async function post({ lab }: Run, files: readonly AppliedFile[]): Promise<void> {
-  if (files.length > 0) await lab.kubectl.api.text('POST', appliedFilesPath, { body: limitAppliedFiles(files) });
+async function post({ cluster }: Run, files: readonly AppliedFile[]): Promise<void> {
+  if (files.length > 0) await cluster.records.add(files);
 }
 
 async function fileOf(
-  { host, lab }: Run,
+  { host, cluster }: Run,
   part: Part,
   source: ProjectSource | undefined,
   objects: readonly AppliedObject[],
@@ -97,7 +95,7 @@ async function fileOf(
     namespace,
     objects,
     error: '',
-    appliedAtMs: Math.floor(lab.clock.nowMs()),
+    appliedAtMs: Math.floor(cluster.clock.nowMs()),
     isSolution:
       machine.environment['DRYDOCK_SCRIPTED'] === '1' ||
       (await isInSolutions(machine, machine.files.join(folder, 'any'))),

@@ -6,10 +6,11 @@ import { awaitKind, installAddOn, type Step, titleOfRef, writePlan } from '../ap
 import { createNamespace } from '../apply/send/index.ts';
 import type { PreparedRelease } from '../release/prepare-release.ts';
 import { keepRelease, writeRelease } from '../release/write-release.ts';
-import { missingNamespacesOf } from '../plan/ask-about-plan.ts';
+import { recordRelease } from '../ask/stored-release.ts';
+import { takesBack } from '../plan/taken-back.ts';
 import { rememberJobs } from '../plan/finished-jobs.ts';
 import { noteSettled } from '../plan/live-objects.ts';
-import type { RunPlan } from '../plan/plan-run.ts';
+import { missingNamespacesOf, type RunPlan } from '../plan/plan-run.ts';
 import { placeOfItem } from '../plan/refusals.ts';
 import type { ChartState, Part } from '../render/part.ts';
 import { noteDeployed } from '../render/render-parts.ts';
@@ -38,8 +39,9 @@ interface Writing extends Pick<WrittenRun, 'objects' | 'startMs'> {
 
 /** Writes a plan, source by source. A write that fails ends the run. */
 export async function writeRun(run: Run, plan: RunPlan): Promise<WrittenRun> {
-  const writing: Writing = { run, plan, objects: new Map(), startMs: run.lab.kubectl.api.nowMs() };
+  const writing: Writing = { run, plan, objects: new Map(), startMs: run.cluster.kubectl.api.nowMs() };
   const begun = new Set<Part>();
+  run.onWriting?.({ workloads: run.found.workloads, inputs: [...run.inputs] });
   try {
     await provideMissing(run, plan);
     const early = plan.apply.steps.filter((step) => isNeededEarlier(plan, step));
@@ -53,25 +55,34 @@ export async function writeRun(run: Run, plan: RunPlan): Promise<WrittenRun> {
       if (part.chart !== undefined && prepared !== undefined)
         await writeChart(writing, part, part.chart, prepared, steps);
       else if (steps.length > 0) await writeSteps(writing, steps, () => announce(writing, part, steps));
-      if (plan.changed.has(part) && run.trial === undefined) announceBuilds(writing, part, steps);
+      if (plan.changed.has(part) && run.verb.isForUse) announceBuilds(writing, part, steps);
     }
     await deleteObjects(run, plan.leftovers.offered);
   } finally {
     await Promise.all([recordSources(run, plan, begun, writing.objects), rememberJobs(run, plan, writing.objects)]);
   }
   const { objects, startMs } = writing;
-  return { hasChanged: plan.changed.size + plan.leftovers.offered.length > 0, objects, startMs, lastSeen: new Map() };
+  const hasChanged = plan.changed.size + plan.leftovers.offered.length > 0;
+  for (const { ref } of plan.apply.steps.filter(takesBack)) {
+    const text = message(
+      '{0} was rolled back or given another image. It now follows the project again.',
+      titleOfRef(ref),
+    );
+    run.onEvent({ type: 'note', text });
+  }
+  if (!hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
+  return { hasChanged, objects, startMs, lastSeen: new Map() };
 }
 
-async function provideMissing({ lab, onEvent }: Run, plan: RunPlan): Promise<void> {
-  const { mapper } = lab.kubectl;
+async function provideMissing({ cluster, onEvent }: Run, plan: RunPlan): Promise<void> {
+  const { mapper } = cluster.kubectl;
   for (const { name, kind, namespace } of plan.apply.addOns) {
     const command =
       namespace === undefined
         ? ['kubectl', 'label', 'namespace', 'kube-system', `${gatewayApiLabel}=on`]
         : ['kubectl', 'create', 'namespace', namespace];
     onEvent({ type: 'step', title: message('Installing {0}', name), command });
-    await installAddOn(lab, kind, () => {
+    await installAddOn(cluster, kind, () => {
       mapper.forget();
       return mapper.all();
     });
@@ -82,7 +93,7 @@ async function provideMissing({ lab, onEvent }: Run, plan: RunPlan): Promise<voi
       title: message('Creating {0}', `Namespace ${name}`),
       command: ['kubectl', 'create', 'namespace', name],
     });
-    await createNamespace(lab, name);
+    await createNamespace(cluster, name);
   }
 }
 
@@ -149,7 +160,7 @@ async function writeSteps(writing: Writing, steps: readonly Step<RunItem>[], ann
   const isQuiet = steps.every(({ item }) => hasOnlyNewBuilds(item));
   announceSteps();
   const all = await writePlan(
-    run.lab,
+    run.cluster,
     { ...plan.apply, steps, addOns: [], newNamespaces: [] },
     {
       refused: 'remedy',
@@ -160,7 +171,7 @@ async function writeSteps(writing: Writing, steps: readonly Step<RunItem>[], ann
       async onWritten(written) {
         if (written.result === 'failed') return;
         const { item } = written.step;
-        const object = written.object ?? (await run.lab.get(item.ref));
+        const object = written.object ?? (await run.cluster.get(item.ref));
         noteWritten(writing, item, object);
         const name = printedName({ ...item.ref, name: object.metadata.name });
         if (!isQuiet) run.onEvent({ type: 'output', text: `${name} ${written.result}\n` });
@@ -188,38 +199,40 @@ async function writeChart(
   steps: readonly Step<RunItem>[],
 ): Promise<void> {
   const { run, plan } = writing;
-  const { lab } = run;
+  const { cluster } = run;
   const { draft } = prepared;
   const { release, base } = draft;
   const { name, namespace, version } = release;
   if (!plan.changed.has(part)) {
     if (base === undefined || jsonEqual(base.values_files, release.values_files)) return;
-    await keepRelease(lab.helm(namespace), draft);
+    await keepRelease(cluster.helm(namespace), draft);
     return noteDeployed(run, chart, { ...base, values_files: release.values_files });
   }
 
   const own = plan.items.filter((item) => item.part === part);
+  await recordRelease(run, chart.source, draft);
   await prepareForHelm(run, part, steps);
   const forcesConflicts = steps.some((step) => step.type === 'accepted' && step.conflict !== undefined);
+  const takesOwnership = prepared.foreign.length > 0;
   const flags = [
     ...(prepared.values.kept.length > 0 ? ['--reset-then-reuse-values'] : []),
     ...(forcesConflicts ? ['--force-conflicts'] : []),
+    ...(takesOwnership ? ['--take-ownership'] : []),
   ];
   const title = base === undefined ? message('Installing {0}', name) : message('Upgrading {0}', name);
   run.onEvent({ type: 'step', title, command: applyCommand(run, part, own, flags) });
 
   // Helm notes the progress of a revision in this copy.
   const hooks = release.hooks?.map((hook) => ({ ...hook }));
-  const stamped = { ...release, hooks, info: { ...release.info, last_deployed: lab.helm(namespace).now() } };
+  const stamped = { ...release, hooks, info: { ...release.info, last_deployed: cluster.helm(namespace).now() } };
   const hookMsMax = (timeoutOf(run) || Infinity) + helmMarginMs;
   const command = base === undefined ? 'helm install' : 'helm upgrade';
   const isUpToDate = upToDateAmong(own, plan);
   await watchHooks(run, plan, writing, part, (signal) =>
     writeRelease(
-      { ...lab.helm(namespace, command, signal), isUpToDate },
+      { ...cluster.helm(namespace, command, signal), isUpToDate },
       { ...draft, release: stamped },
-      forcesConflicts,
-      hookMsMax,
+      { forcesConflicts, takesOwnership, timeoutMs: hookMsMax },
     ),
   ).catch((error: unknown) =>
     failWrite(run, own.find(({ role }) => role === 'hook') ?? steps[0]?.item ?? own[0], error),
@@ -233,7 +246,7 @@ async function writeChart(
   const reading = steps
     .filter(({ item }) => item.role !== 'hook')
     .map(async ({ item }) => {
-      const object = await unlessGone(lab.get(item.ref));
+      const object = await unlessGone(cluster.get(item.ref));
       if (object !== undefined) noteWritten(writing, item, object);
     });
   await Promise.all([...reading, noteDeployed(run, chart, stamped)]);
@@ -241,16 +254,18 @@ async function writeChart(
 
 /** Helm neither waits for the kinds of an earlier source nor replaces a Job. */
 async function prepareForHelm(run: Run, part: Part, steps: readonly Step<RunItem>[]): Promise<void> {
-  const { lab } = run;
+  const { cluster } = run;
   const isOwnKind = ({ kind }: ObjectRef): boolean =>
     part.objects.some((object) => fieldsOf(object, 'spec', 'names')['kind'] === kind);
   for (const step of steps)
-    if (step.type === 'dependent' && step.lacks === 'kind' && !isOwnKind(step.ref)) await awaitKind(lab, step.ref);
+    if (step.type === 'dependent' && step.lacks === 'kind' && !isOwnKind(step.ref)) await awaitKind(cluster, step.ref);
 
   announceDeletions(run, steps);
   for (const { item, ref } of steps)
     if (item.deletesFirst && item.role !== 'hook')
-      await unlessGone(lab.client.resource(await lab.resourceOf(ref)).delete(ref, { propagationPolicy: 'Background' }));
+      await unlessGone(
+        cluster.client.resource(await cluster.resourceOf(ref)).delete(ref, { propagationPolicy: 'Background' }),
+      );
 }
 
 function noteWritten({ run, objects }: Writing, item: RunItem, object: KubernetesObject): void {

@@ -46,7 +46,9 @@ function aboutClaim(said: string, pod: Pod, view: HealthView): Finding | undefin
   if (!/persistentvolume|persistent volumes|\bPVC\b/i.test(said)) return undefined;
   const { namespace } = pod.metadata;
   const missing = /persistentvolumeclaims? "([^"]+)" not found/.exec(said)?.[1];
-  if (missing !== undefined) return missingClaim(missing, pod, view);
+  // The scheduler's words stay until it tries again, also after the claim has come.
+  if (missing !== undefined && view.get('PersistentVolumeClaim', namespace, missing) === undefined)
+    return missingClaim(missing, pod, view);
   for (const name of claimNamesOf(pod)) {
     const claim = view.get('PersistentVolumeClaim', namespace, name);
     const waits = {

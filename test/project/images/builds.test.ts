@@ -3,7 +3,11 @@ import path from 'node:path';
 import { afterAll, assert, expect, it, onTestFinished, vi } from 'vitest';
 import { inEnglish, say } from '../../../src/base/index.ts';
 import type { RunEvent } from '../../../src/formats/messages/index.ts';
-import { buildImages, createImageHost, planImages, removeOldBuilds } from '../../../src/project/images/index.ts';
+import { createLabBuilder } from '../../../src/project/clusters/lab/lab-builder.ts';
+import { buildImages, removeOldBuilds } from '../../../src/project/images/build-images.ts';
+import { findOwnImages } from '../../../src/project/images/find-own-images.ts';
+import { createImageHost } from '../../../src/project/images/image-host.ts';
+import { planImages } from '../../../src/project/images/plan-images.ts';
 import { listProjectFiles } from '../../../src/project/index.ts';
 import { startLabInProcess } from '../../support/in-process-lab.ts';
 import { runHere } from '../../support/run-here.ts';
@@ -23,10 +27,14 @@ const dockerfile = 'FROM busybox\nCOPY page /page\n';
 function createProject(images: readonly string[], texts: Readonly<Record<string, string>>) {
   const { root, write, machine, memory } = createFolder(texts, env);
   const host = createImageHost(machine);
-  onTestFinished(host.dispose);
-  const plan = async () =>
-    planImages(host, { project: await listProjectFiles(machine.files, root), images, memory }, async () => undefined);
-  async function build(onEvent: (event: RunEvent) => void = () => undefined, signal?: AbortSignal) {
+  const builder = createLabBuilder(machine);
+  onTestFinished(builder.dispose);
+  async function plan() {
+    const project = await listProjectFiles(machine.files, root);
+    const own = await findOwnImages(machine, { project, images, memory, builder }, async () => undefined);
+    return own.type === 'found' ? planImages(host, own) : own;
+  }
+  async function build(onEvent: (event: RunEvent) => void = () => undefined, signal = new AbortController().signal) {
     const events: RunEvent[] = [];
     const planned = await plan();
     const note = (event: RunEvent) => events.push(event) && onEvent(event);
@@ -49,7 +57,7 @@ function createProject(images: readonly string[], texts: Readonly<Record<string,
     expect(exitCode, output).toBe(0);
     return output;
   }
-  const onNodes = async () => (await host.engine.get<string[]>('/drydock/node-images')).join(' ');
+  const onNodes = async () => (await builder.engine.get<string[]>('/drydock/node-images')).join(' ');
   /** Builds these contents of the file `page`, and returns the build's name. */
   async function save(text: string): Promise<string> {
     write('page', text);
@@ -58,10 +66,10 @@ function createProject(images: readonly string[], texts: Readonly<Record<string,
   async function removeOld(): Promise<readonly string[]> {
     const { planned, end } = await build();
     assert(planned.type === 'planned' && end.type === 'built');
-    return removeOldBuilds(host, planned, end);
+    return removeOldBuilds(planned, end);
   }
-  const stepCount = async () => (await host.engine.get<object[]>('/images/json', { all: true })).length;
-  return { root, write, machine, host, plan, build, run, onNodes, save, removeOld, stepCount };
+  const stepCount = async () => (await builder.engine.get<object[]>('/images/json', { all: true })).length;
+  return { root, write, machine, host, builder, plan, build, run, onNodes, save, removeOld, stepCount };
 }
 
 it('builds only what has changed, and goes back to an earlier build', async () => {
@@ -151,9 +159,9 @@ it('removes only its own builds that nothing needs', async () => {
 });
 
 it('loads or builds again what the user has removed', async () => {
-  const { build, run, host, onNodes } = createProject(['e-shop'], { Dockerfile: dockerfile, page: 'e' });
+  const { build, run, builder, onNodes } = createProject(['e-shop'], { Dockerfile: dockerfile, page: 'e' });
   const { names } = await build();
-  const removeFromNodes = () => host.engine.delete(`/drydock/node-images/${names[0]}`);
+  const removeFromNodes = () => builder.engine.delete(`/drydock/node-images/${names[0]}`);
   await removeFromNodes();
   expect(await build()).toMatchObject({ names, steps: ['$ minikube image load e-shop:latest-ID'] });
   await run(`docker rmi ${names[0]}`);
@@ -190,7 +198,7 @@ it('names a build after the bytes that it has sent, if a file changes after the 
   const planned = await plan();
   assert(planned.type === 'planned');
   write('page', 'sent');
-  await buildImages(host, planned, { onEvent: () => undefined });
+  await buildImages(host, planned, { onEvent: () => undefined, signal: new AbortController().signal });
   write('page', 'planned');
   expect(await run(`docker run --rm ${(await build()).names[0]} cat /page`)).toBe('planned');
 });
@@ -211,11 +219,11 @@ it('builds again on a changed base image of the user, and hides a secret argumen
 
 it('stops a build that is cancelled, or whose neighbour fails', async () => {
   const slow = 'FROM busybox\nRUN echo sleeps $((6 * 7)) && sleep 600';
-  const { write, build, host, onNodes } = createProject(['i-api', 'i-web'], {
+  const { write, build, builder, onNodes } = createProject(['i-api', 'i-web'], {
     'api/Dockerfile': slow,
     'web/Dockerfile': slow,
   });
-  const stepsThatRun = async () => (await host.engine.containers({})).length;
+  const stepsThatRun = async () => (await builder.engine.containers({})).length;
   const cancel = new AbortController();
   const cancelled = await build(
     (event) => event.type === 'output' && event.text.includes('42') && cancel.abort(),

@@ -2,7 +2,8 @@ import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import type { ProjectSource } from '../../../src/formats/messages/index.ts';
-import { createRunHost, runProject } from '../../../src/project/run/index.ts';
+import { runProject } from '../../../src/project/run/index.ts';
+import { createRunHost } from '../../../src/project/run/run-host.ts';
 import { runHere } from '../../support/run-here.ts';
 import { createFolder } from './image-project.ts';
 

@@ -5,7 +5,10 @@ import { inEnglish, say } from '../../../src/base/index.ts';
 import type { RunQuestion } from '../../../src/formats/messages/index.ts';
 import { buildArguments } from '../../../src/project/images/build-arguments.ts';
 import { choicesOfFlags } from '../../../src/project/images/image-choices.ts';
-import { createImageHost, planImages } from '../../../src/project/images/index.ts';
+import { createLabBuilder } from '../../../src/project/clusters/lab/lab-builder.ts';
+import { findOwnImages } from '../../../src/project/images/find-own-images.ts';
+import { createImageHost } from '../../../src/project/images/image-host.ts';
+import { planImages } from '../../../src/project/images/plan-images.ts';
 import { listProjectFiles } from '../../../src/project/index.ts';
 import { createFolder } from './image-project.ts';
 
@@ -24,7 +27,8 @@ function createProject(files: readonly (string | readonly [string, string])[]) {
   const { root, machine, memory } = createFolder(Object.fromEntries(texts));
   const host = createImageHost(machine);
   const lab = { builds: [], userImages: [], publicImages: ['luksa/kubia:1', 'curlimages/curl'] };
-  host.engine.get = async <T>() => lab as T;
+  const builder = createLabBuilder(machine);
+  builder.engine.get = async <T>() => lab as T;
 
   /** The questions with their flags, the builds as `image ← arguments`, and the notes. */
   async function pair(images: string, { answers = [], build = [], pull = [], choosesAgain, near }: Options = {}) {
@@ -37,8 +41,9 @@ function createProject(files: readonly (string | readonly [string, string])[]) {
     };
     const given = await choicesOfFlags(machine.files, { build: [...build], pull: [...pull] });
     const project = await listProjectFiles(machine.files, root);
-    const request = { project, images: images.split(' '), memory, given, choosesAgain };
-    const plan = await planImages(host, { ...request, near: near?.map((each) => path.join(root, each)) }, ask);
+    const request = { project, images: images.split(' '), memory, builder, given, choosesAgain };
+    const own = await findOwnImages(machine, { ...request, near: near?.map((each) => path.join(root, each)) }, ask);
+    const plan = own.type === 'found' ? await planImages(host, own) : own;
     if (plan.type !== 'planned') return [plan.type === 'failed' ? say(plan.reason, inEnglish) : plan.type];
     for (const { image, recipe } of plan.images)
       lines.push(

@@ -11,8 +11,8 @@ describe.concurrent('a run', () => {
     const { command } = createProject('stand-in', {
       'k8s/all.yaml': documents(deployment('api'), unprobed(deployment('db', 'mongo'))),
     });
-    const told = /The app is ready\.\nDeployment db: This is only a placeholder: the lab cannot run MongoDB\./;
-    expect(await command('k8s -n stand-in')).toMatch(told);
+    const told = /not all was seen to work\.\nDeployment db: This is only a placeholder: the lab cannot run MongoDB\./;
+    expect(await command('k8s -n stand-in --yes')).toMatch(told);
     expect(await command('k8s -n stand-in')).toMatch(told);
   });
 
@@ -44,17 +44,16 @@ describe.concurrent('a run', () => {
       'api/page': 'one',
       'k8s/all.yaml': documents(
         unprobed(deployment('api', 'shop-api')),
-        unprobed(deployment('db', 'mongo')),
         service('api').replace('{ port: 80 }', '{ name: a, port: 80 }, { name: b, port: 81 }'),
       ),
     });
     const output = await command('k8s -n silent');
-    expect(output).toContain('The app is ready.');
+    expect(output).toContain('All is applied, but not all was seen to work.');
     expect((await shell('kubectl -n silent exec deployment/api -- ls /tmp/late'.split(' '))).output).toBe(
       '/tmp/late\n',
     );
-    expect(output).toMatch(/only a placeholder[\s\S]*Waiting until Deployment api listens on port 80, 81/);
-    expect(output).toContain('Service api sends requests to port 81, where Deployment api does not');
+    expect(output).toContain('Waiting until the pod of Service api listens on port 80, 81');
+    expect(output).toContain('Service api also sends requests to port 81, where its pod does not listen');
     expect(output).not.toContain('to port 80');
   });
 

@@ -61,9 +61,14 @@ describe('the first run', () => {
 
   it.each(['settings.yaml', 'config/settings.yaml'])('takes %s, if nothing has a workload', async (file) => {
     const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n';
-    const { click, type } = await createWorkspace({ [file]: configMap, 'tests/a.yaml': configMap, 'docs/a.md': '' });
+    const { click, type, user } = await createWorkspace({
+      [file]: configMap,
+      'tests/a.yaml': configMap,
+      'docs/a.md': '',
+    });
     expect(await type('')).toEqual([`.: ${file}`]);
-    expect(await click('.')).toEqual([`[x] ${file}`, `.: ${file}`]);
+    user.pick = (found) => found;
+    expect(await click('.')).toEqual([`[ ] ${file}`, `.: ${file}`]);
     for (const start of ['.', file, `${file}/..`]) expect(await click(start)).toEqual([`.: ${file}`]);
   });
 

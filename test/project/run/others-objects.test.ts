@@ -48,7 +48,7 @@ describe.concurrent('--prune', () => {
       { kind: 'ConfigMap', name: 'old', namespace: 'groups' },
     ];
     const file = { id: 'b', name: 'b', namespace: 'groups', error: '', appliedAtMs: 1, objects, source };
-    const { kubectl } = openSession(await host.connect(), () => undefined);
+    const { kubectl } = openSession(await host.cluster.connect(), () => undefined);
     await kubectl.api.text('POST', appliedFilesPath, { body: [file] });
     expect((await run(['k8s'], ['--prune'])).steps).toEqual(['kubectl delete configmap/old -n groups']);
   });
@@ -61,7 +61,7 @@ describe.concurrent('--prune', () => {
     });
     await run(['k8s']);
     if (writer === 'kubectl') await tool('kubectl apply -f k8s/b.yaml');
-    const lab = openSession(await host.connect(), () => undefined);
+    const lab = openSession(await host.cluster.connect(), () => undefined);
     const ref = { apiVersion: 'v1', kind: 'ConfigMap', namespace: name, name: 'remade' };
     const { annotations } = (await lab.get(ref)).metadata;
     await tool('kubectl delete configmap remade');
@@ -125,10 +125,24 @@ it.concurrent('does not replace a build whose Dockerfile is gone, unless --pull 
   const { run, root } = createProject('unbuilt', { ...image, 'k8s/all.yaml': deployment('api', 'shop-api:1') });
   await run(['k8s']);
   rmSync(path.join(root, 'api'), { recursive: true });
-  const { end, writes } = await run(['k8s']);
-  expect(end).toMatch(/^failed at k8s\/all.yaml:1: Deployment api runs a build of shop-api:1, but no Dockerfile/);
-  expect(writes).toEqual(['PATCH deployments/api (dry)']);
-  const pulled = await run(['k8s'], [], { images: [{ image: 'shop-api' }] });
+  const { questions, writes } = await run(['k8s']);
+  expect(questions).toEqual([
+    expect.stringContaining('shop-api:1: The lab does not have this image, and no Dockerfile'),
+  ]);
+  expect(writes).toEqual([]);
+
+  // The lab has this image, so only the running build tells that the Dockerfile is missed.
+  const known = createProject('unbuilt-known', { ...image, 'k8s/all.yaml': deployment('api', 'luksa/kubia') });
+  await known.run(['k8s'], [], {
+    images: [{ image: 'luksa/kubia', dockerfile: path.join(known.root, 'api/Dockerfile') }],
+  });
+  rmSync(path.join(known.root, 'api'), { recursive: true });
+  const lost = await known.run(['k8s']);
+  expect(lost.end).toMatch(
+    /^failed at k8s\/all.yaml:1: Deployment api runs a build of luksa\/kubia, but no Dockerfile/,
+  );
+  expect(lost.writes).toEqual(['PATCH deployments/api (dry)']);
+  const pulled = await known.run(['k8s'], [], { images: [{ image: 'luksa/kubia' }] });
   expect(pulled.writes).toContain('PATCH deployments/api');
 });
 
@@ -191,7 +205,7 @@ describe.concurrent('a release of the same name', () => {
       { kind: 'PersistentVolumeClaim', name: 'data', namespace: 'unknown', group: '' },
     ];
     const withoutSource = { id: 'a', name: 'a', namespace: 'unknown', error: '', appliedAtMs: 1, objects };
-    const { kubectl } = openSession(await host.connect(), () => undefined);
+    const { kubectl } = openSession(await host.cluster.connect(), () => undefined);
     await kubectl.api.text('POST', appliedFilesPath, { body: [withoutSource] });
 
     write('app/templates/all.yaml', shared);

@@ -2,8 +2,16 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect } from 'vitest';
 import { createDeferred, inEnglish, say, toDisposable } from '../../../src/base/index.ts';
-import type { RunEvent, RunOutcome, RunQuestion, RunRequest } from '../../../src/formats/messages/index.ts';
-import { createRunHost, runCommand, runProject } from '../../../src/project/run/index.ts';
+import {
+  isRunSuccess,
+  type RunEvent,
+  type RunOutcome,
+  type RunQuestion,
+  type RunRequest,
+} from '../../../src/formats/messages/index.ts';
+import { steadyMs, steadyTitle } from '../../../src/project/observe/observe-app.ts';
+import { runCommand, runProject } from '../../../src/project/run/index.ts';
+import { createRunHost } from '../../../src/project/run/run-host.ts';
 import { createNodeFiles, createNodeMachine, type HttpClient, type Machine } from '../../../src/tools/shared/index.ts';
 import { runWhy } from '../../../src/tools/why/run-why.ts';
 import { startLabInProcess } from '../../support/in-process-lab.ts';
@@ -11,6 +19,19 @@ import { runHere } from '../../support/run-here.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const computer = createNodeMachine();
+const steadyLine = say(steadyTitle, inEnglish);
+
+/** The computer's clock. `skipSteadyTime` advances it by the seconds in which a ready app must not crash. */
+export function createSkippingClock() {
+  const { clock } = computer;
+  let skippedMs = 0;
+  return {
+    clock: Object.assign(Object.create(clock), { elapsedMs: () => clock.elapsedMs() + skippedMs }) as Machine['clock'],
+    skipSteadyTime(printed: string): void {
+      if (printed.includes(steadyLine)) skippedMs += steadyMs;
+    },
+  };
+}
 
 /** Starts a lab for the file's tests, and returns what makes a project: a folder and a namespace of one name. */
 export async function startRunLab() {
@@ -39,8 +60,10 @@ export async function startRunLab() {
       };
       return { ...client, send };
     };
+    const { clock, skipSteadyTime } = createSkippingClock();
     const machine = {
       ...computer,
+      clock,
       environment: env,
       homeFolder: home,
       workingFolder: root,
@@ -55,7 +78,7 @@ export async function startRunLab() {
     async function run(
       paths: readonly string[],
       flags: readonly string[] = [],
-      more: Partial<RunRequest> & { outdated?: AbortSignal } = {},
+      more: Partial<RunRequest> & { outdated?: AbortSignal; inRealTime?: true } = {},
     ) {
       const events: RunEvent[] = [];
       const questions: string[] = [];
@@ -66,13 +89,13 @@ export async function startRunLab() {
           questions.push([question.text, ...question.details].map((line) => say(line, inEnglish)).join('\n'));
         return index < 0 ? undefined : index;
       };
+      const onEvent = (event: RunEvent): void => {
+        events.push(event);
+        if (event.type === 'step' && !more.inRealTime) skipSteadyTime(say(event.title, inEnglish));
+      };
       const given = { paths: paths.map((each) => ({ path: path.join(root, each) })), namespace: name, valuesFiles: [] };
       requests.length = 0;
-      const result = await runProject(
-        host,
-        { root, given, ...more },
-        { onEvent: (event) => events.push(event), ask, outdated: more.outdated },
-      );
+      const result = await runProject(host, { root, given, ...more }, { onEvent, ask, outdated: more.outdated });
       const commands = events.flatMap((event) => (event.type === 'step' && event.command ? [event.command] : []));
       const notes = events.flatMap((event) => (event.type === 'note' ? say(event.text, inEnglish) : []));
       const writes = requests
@@ -104,16 +127,17 @@ export async function startRunLab() {
       why,
       root,
       machine,
+      skipSteadyTime,
       host,
       run,
       tool,
       shell,
-      command: (args: string, typed?: Typed) => command(machine, args, typed),
+      command: (args: string, typed?: Typed) => command(machine, args, skipSteadyTime, typed),
     };
   };
 }
 
-function createProjectFolder(root: string, texts: Readonly<Record<string, string>>) {
+export function createProjectFolder(root: string, texts: Readonly<Record<string, string>>) {
   const write = (file: string, text: string): void => {
     mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
     writeFileSync(path.join(root, file), text);
@@ -127,29 +151,35 @@ function createProjectFolder(root: string, texts: Readonly<Record<string, string
   return { write, edit, remove: (file: string) => rmSync(path.join(root, file)) };
 }
 
-/** Such as: failed at k8s/web.yaml:3: its reason */
-function describeOutcome(root: string, outcome: RunOutcome): string {
-  if (outcome.type === 'cancelled') return 'cancelled';
-  if (outcome.type === 'ready') return outcome.hasChanged ? 'ready' : 'unchanged';
+/** Such as: failed at k8s/web.yaml:3: its reason. A project without a workload counts as ready too. */
+export function describeOutcome(root: string, outcome: RunOutcome): string {
+  if (outcome.type === 'cancelled' || outcome.type === 'outgrown') return outcome.type;
+  if (isRunSuccess(outcome)) return outcome.hasChanged ? 'ready' : 'unchanged';
   const { place } = outcome;
   const where = place === undefined ? '' : ` at ${path.relative(root, place.file).replaceAll('\\', '/')}:${place.line}`;
   return `${outcome.type}${where}: ${say(outcome.type === 'failed' ? outcome.reason : outcome.cause, inEnglish)}`;
 }
 
 /** What the user does at a terminal. */
-interface Typed {
+export interface Typed {
   readonly lines?: readonly string[];
   /** Presses Ctrl-C once this is printed. */
   readonly interruptAt?: string;
   readonly kubeconfig?: string;
 }
 
-async function command(machine: Machine, args: string, typed?: Typed): Promise<string> {
+export async function command(
+  machine: Machine,
+  args: string,
+  onText: (text: string) => void,
+  typed?: Typed,
+): Promise<string> {
   let text = '';
   let interrupt = (): void => undefined;
   const isTerminal = typed?.lines !== undefined;
   const write = async (data: string | Uint8Array): Promise<void> => {
     text += data;
+    onText(String(data));
     if (typed?.interruptAt !== undefined && text.includes(typed.interruptAt)) interrupt();
   };
   async function* chunks(): AsyncIterable<Uint8Array> {

@@ -65,7 +65,7 @@ describe.concurrent('a warm host', () => {
       'PATCH deployments/api (dry)',
       'PATCH deployments/api',
     ]);
-    expect(await command('shop -n upgrade')).toMatch(/^Nothing has changed.\nThe app is ready./);
+    expect(await command('shop -n upgrade')).toMatch(/^Nothing has changed.\n.*The app is ready./s);
   });
 
   it.for(['k8s', 'shop'])('takes %s back from a rollback and from set image with a note', async (source) => {
@@ -198,7 +198,7 @@ describe.concurrent('a chart', () => {
     expect(await tool('helm status shop -o json')).not.toContain('as_rendered');
 
     // Apply would keep the builds, and make no revision.
-    const lab = openSession(await host.connect(), () => undefined);
+    const lab = openSession(await host.cluster.connect(), () => undefined);
     const source = { type: 'chart', folder: path.join(root, 'shop'), release: 'shop', valuesFiles: [] } as const;
     expect(await releaseJobs.prepareRelease(lab.helm('release'), source, [])).toMatchObject({ isSame: true });
 

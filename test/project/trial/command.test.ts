@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { toDisposable } from '../../../src/base/index.ts';
 import { encodeStoredAnswers, runAnswersFile } from '../../../src/formats/messages/index.ts';
 import { trialCommand } from '../../../src/project/trial/index.ts';
-import { recallAnswers } from '../../../src/project/trial/recall-answers.ts';
+import { readLabAnswers } from '../../../src/project/clusters/lab/lab-answers.ts';
 import { comparablePath } from '../../../src/project/files/paths.ts';
 import { itIfLong } from '../../support/gate-sample.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -121,7 +121,9 @@ it('can’t try a kind that the project does not define, and blames the project 
     ['widgets', 'widgets/templates/all.yaml:1'],
   ] as const) {
     const { errors, exitCode } = await trial(project, source);
-    expect(errors).toContain('Widget blue needs the API example.com/v1. A trial starts with an empty cluster');
+    expect(errors).toContain(
+      'Widget blue · Neither the cluster nor the project has a CustomResourceDefinition for example.com/v1.',
+    );
     expect([exitCode, errors.split('\n').at(-2)]).toEqual([2, `Location: ${place}`]);
   }
   expect(await trial(project, 'typo/all.yaml')).toMatchObject({ exitCode: 1 });
@@ -227,13 +229,11 @@ it('uses the sources that Run has remembered, and names them if there are none',
   expect((await trial(project, '--workload none', { variables })).errors).toMatch(/Its workloads are: green\n$/);
 
   // A Job that has run in the user's lab must run in the trial's too.
-  const memory = await recallAnswers({ ...project.machine, environment: variables });
-  expect(await memory.read(project.root, 'jobs')).toBeUndefined();
-  await memory.write(project.root, 'sources', []);
-  expect(await memory.read(project.root, 'sources')).toEqual([]);
+  const answers = await readLabAnswers({ ...project.machine, environment: variables });
+  expect(answers.map(({ topic }) => topic)).toEqual(['sources']);
   expect(new Uint8Array(readFileSync(path.join(labFolder, runAnswersFile)))).toEqual(stored);
 });
 
 it('completes its flags', async () => {
-  expect((await trial(web, '__complete --s')).output).toBe('--scenario\n');
+  expect((await trial(web, '__complete --sc')).output).toBe('--scenario\n');
 });

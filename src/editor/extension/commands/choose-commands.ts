@@ -10,7 +10,7 @@ import { askText } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { userPlaces } from '../cluster/other-cluster/chosen-cluster.ts';
 import type { Choice } from '../cluster/other-cluster/connection.ts';
-import { readUserKubeconfig } from '../cluster/other-cluster/contexts.ts';
+import { readUserKubeconfig } from '../../../project/clusters/computer/index.ts';
 
 const namespacesMax = 2000;
 

@@ -35,8 +35,6 @@ export function createCommands(parts: Parts): Commands {
     ...workflowCommands(parts),
     ...projectCommands(parts),
     ...runCommands(parts),
-    'drydock.runOnRealCluster': async ([subject]) =>
-      (await import('../views/real-cluster/run-on-real-cluster.ts')).runOnRealCluster(parts, subject),
     'drydock.quickMenu': () => showQuickMenu(chosen, reasons, (ref) => graph.show(ref)),
     'drydock.openGraph': () => graph.show(),
     'drydock.openTerminal': async () => terminal.open(await lessonPanel.terminalPlace()),

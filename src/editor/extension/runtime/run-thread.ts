@@ -26,6 +26,7 @@ export type ToRunThread =
 export type FromRunThread =
   | { readonly type: 'event'; readonly event: RunEvent }
   | { readonly type: 'question'; readonly question: RunQuestion }
+  | { readonly type: 'writing' }
   | { readonly type: 'done'; readonly result: RunResult }
   | { readonly type: 'trial-event'; readonly event: TrialEvent }
   | { readonly type: 'trial-done'; readonly result: TrialResult };

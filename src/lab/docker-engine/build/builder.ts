@@ -11,6 +11,7 @@ import {
   readDockerignore,
   shortId,
   wordsOf,
+  neededFor,
 } from '../../../formats/index.ts';
 import { containerUser, type FileSystem, type FolderNode, resolvePath } from '../../../linux/kernel/index.ts';
 import type { OpenMount } from '../containers/container-mounts.ts';
@@ -25,7 +26,6 @@ import { type Progress, pullImage } from '../images/pull-and-push.ts';
 import { createRequest, type RunConfig, runConfig, toEnv, variablesOf } from '../run-config.ts';
 import { commandOfRun, configure } from './config-instructions.ts';
 import { planCopy } from './copy-instruction.ts';
-import { neededFor } from './needed-stages.ts';
 import { mountOptionsOf, planMount, planSecret } from './run-mounts.ts';
 
 /** So much of a .dockerignore is searched for the Dockerfile's name. */
@@ -293,7 +293,12 @@ function decodeUserFile(bytes: Uint8Array, name: string): string {
 }
 
 /** The instructions that the target needs, and one for each label of the request. */
-function instructionsOf({ context, dockerfile, target, labels }: BuildRequest): ReturnType<typeof neededFor> {
+function instructionsOf({
+  context,
+  dockerfile,
+  target,
+  labels,
+}: BuildRequest): NonNullable<ReturnType<typeof neededFor>> {
   // On Windows and macOS the client finds DockerFile, too, and sends it under that name.
   const similar = context.list('/').filter((name) => name.toLowerCase() === dockerfile.toLowerCase());
   const path = [dockerfile, ...similar].map((name) => resolvePath('/', name)).find((one) => context.find(one));
@@ -301,7 +306,8 @@ function instructionsOf({ context, dockerfile, target, labels }: BuildRequest): 
   if (bytes.length > dockerfileBytesMax) refuse(413, `the Dockerfile is larger than ${dockerfileBytesMax / 1024} KiB`);
   const all = parseDockerfile(decodeUserFile(bytes, 'the Dockerfile'));
   if (all.length === 0) refuse(400, `the Dockerfile (${dockerfile}) cannot be empty`);
-  const { instructions, skipped } = neededFor(all, target);
+  const { instructions, skipped } =
+    neededFor(all, target) ?? refuse(400, `target stage "${target}" could not be found`);
   const escaped = (pair: string) =>
     pair
       .replace(/\s/g, ' ')

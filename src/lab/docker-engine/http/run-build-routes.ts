@@ -1,5 +1,13 @@
 import { messageOf } from '../../../base/index.ts';
-import { type BuildEnd, DockerfileError, dockerNameOf, familiarName, type LabBuilds } from '../../../formats/index.ts';
+import {
+  type BuildEnd,
+  DockerfileError,
+  dockerNameOf,
+  familiarName,
+  type LabBuilds,
+  type MissingImage,
+  parseImageReference,
+} from '../../../formats/index.ts';
 import { Builder } from '../build/builder.ts';
 import { buildAndRecord } from '../build/last-failure.ts';
 import { refuse } from '../docker-error.ts';
@@ -12,9 +20,13 @@ export const runBuildRoutes: Routes = {
     ...runBuilds.list(),
     publicImages: hub.inCatalog(call.texts('image')),
   }),
-  async 'GET /drydock/missing-images'({ hub }, call): Promise<readonly string[]> {
-    const missing: string[] = [];
-    for (const image of call.texts('image')) if (!(await hub.has(image))) missing.push(image);
+  async 'GET /drydock/missing-images'({ hub, images }, call): Promise<readonly MissingImage[]> {
+    const missing: MissingImage[] = [];
+    for (const image of call.texts('image')) {
+      const reference = parseImageReference(image);
+      const isAtHand = images.find(image) ?? images.findOnNodes(reference.name) ?? (await hub.has(image));
+      if (!isAtHand) missing.push({ image, cause: hub.explainMissing(reference) });
+    }
     return missing;
   },
   // Takes the parameters of POST /build too.

@@ -11,6 +11,7 @@ import {
   ImageError,
   type ImageReference,
   isInLocalRegistry,
+  type MissingImage,
   parseImageReference,
   spellingsOf,
 } from '../../../formats/index.ts';
@@ -96,6 +97,11 @@ export class Hub {
       if (error instanceof ImageError) return false;
       throw error;
     }
+  }
+
+  /** For an image that `has` denies. */
+  explainMissing(reference: ImageReference): MissingImage['cause'] {
+    return this.catalog.explainMissing(reference);
   }
 
   /** Those of these images whose repository is one of the lab's own. */

@@ -251,6 +251,7 @@ function variablesFor(context: TerminalContext, own: Process): NodeJS.ProcessEnv
     ...Object.fromEntries(exported.map(([name, value]) => [name, computerArgument(own, value)])),
     KUBECONFIG: kubeconfig || missingKubeconfig(context),
     DRYDOCK_KUBECONFIG: kubeconfig || missingKubeconfig(context),
+    DRYDOCK_USER_KUBECONFIG: ofComputer['DRYDOCK_USER_KUBECONFIG'] ?? ofComputer['KUBECONFIG'] ?? '',
     DRYDOCK_LAB: context.settings.labFolder,
     TERM: 'dumb', // git then asks for -m, instead of starting vi on a pipe
     GIT_TERMINAL_PROMPT: '0',

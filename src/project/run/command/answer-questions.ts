@@ -10,6 +10,7 @@ export const answerFlags = {
   prune: flag.boolean('Delete objects that have left the sources.'),
   force: flag.boolean('Delete and recreate an object that can’t be changed.'),
   'force-conflicts': flag.boolean('Overwrite fields that somebody else has set.'),
+  'take-ownership': flag.boolean('With --context: take over objects that this project has not written.'),
   'reset-values': flag.boolean('Drop the supplied values that hide an edit of values.yaml.'),
   'create-namespace': flag.boolean('Create missing namespaces.'),
   yes: flag.boolean('Go on after any other warning, and install add-ons.', { short: 'y' }),
@@ -44,6 +45,7 @@ export function createAnswerer(
     given.has(name) ? `--${name}${values[name] ? '' : '=false'}` : [],
   );
   if (!canAsk && !given.has('create-namespace')) flags.push('--create-namespace');
+  if (given.has('context')) flags.push('--context');
   const lines = readLines(machine, signal);
   const prompt = async (text: Message): Promise<string | undefined> => {
     await errors.write(`${say(text, errors.t)} `);
@@ -53,21 +55,31 @@ export function createAnswerer(
   const nameFlags = (answers: readonly Message[]): Promise<undefined> =>
     printer.tell([message('To answer, run it again with:'), ...indented(answers)]).then(() => undefined);
 
+  async function nameChoices(choices: Choice['choices']): Promise<undefined> {
+    const byFlags = choices.filter(({ needsPerson }) => !needsPerson);
+    if (byFlags.length > 0) await nameFlags(byFlags.map((choice) => message('{0}: {1}', choice.flag, choice.title)));
+    for (const { title } of choices.filter(({ needsPerson }) => needsPerson))
+      await printer.tell([
+        message('No flag answers “{0}” here. Run it in a system terminal, or in the editor.', title),
+      ]);
+    return undefined;
+  }
+
   async function askChoice({ text, details, choices }: Choice): Promise<number | undefined> {
     // Of --yes and a more exact flag, the exact one counts.
-    const byFlag = choices.findLastIndex((choice) => flags.includes(choice.flag));
+    const byFlag = choices.findLastIndex((choice) => !choice.needsPerson && flags.includes(choice.flag));
     if (byFlag >= 0) {
       // What was agreed to beforehand is still worth knowing.
       if (choices[byFlag]?.flag !== '--create-namespace') await printer.tell([text, ...indented(details)]);
       return byFlag;
     }
     await printer.tell([text, ...indented(details)]);
-    if (!canAsk) return nameFlags(choices.map((choice) => message('{0}: {1}', choice.flag, choice.title)));
+    if (!canAsk) return nameChoices(choices);
 
     const [only] = choices;
     if (only !== undefined && choices.length === 1)
       return yes.test((await prompt(message('{0} {1}', only.title, '[y/N]'))) ?? '') ? 0 : undefined;
-    await printer.tell(numbered(choices.map(({ title }) => title)));
+    await printer.tell(numbered(choices.map(({ title, flag }) => message('{0} ({1})', title, flag))));
     return (await pick(message('Type a number, or press Enter to cancel:'), choices.length, 1))?.[0];
   }
 

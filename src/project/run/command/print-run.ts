@@ -1,7 +1,7 @@
 import { type Message, message, say, type Translate, withoutColours, withoutControls } from '../../../base/index.ts';
 import { commandText, type SourcePlace } from '../../../formats/index.ts';
 import {
-  type AppAddress,
+  isRunSuccess,
   labelOfLog,
   type LogEntry,
   logSigns,
@@ -11,7 +11,7 @@ import {
 import { type Machine, type Output, relaying } from '../../../tools/shared/index.ts';
 import { showPath } from '../../../tools/why/index.ts';
 import { titleOfRef } from '../../apply/index.ts';
-import { describeForward } from '../describe-forward.ts';
+import { describeAddresses } from '../describe-forward.ts';
 
 /** Prints a run in the order of the calls. Progress and success go to the output, and all else to the errors. */
 export interface RunPrinter {
@@ -49,12 +49,15 @@ export function createPrinter(machine: Machine): RunPrinter {
       }
     },
     async outcome(outcome) {
-      if (outcome.type === 'ready')
+      if (isRunSuccess(outcome))
         return print(output, [
-          message('The app is ready.'),
+          outcome.type === 'ready'
+            ? message('The app is ready.')
+            : message('All is applied, but not all was seen to work.'),
           ...describeAddresses(outcome.addresses),
           ...(outcome.warnings ?? []),
         ]);
+      if (outcome.type === 'outgrown') return;
       if (outcome.type === 'cancelled') return print(errors, [message('The run has stopped.')]);
       const lines =
         outcome.type === 'failed'
@@ -80,6 +83,3 @@ function formatLogEntry({ type, source, text }: LogEntry, t: Translate): string 
   if (type === 'line') return `${label}${text}\u001b[0m\n`;
   return `${label ?? ''}\u001b[${type === 'failed' ? 31 : 2}m${logSigns[type]} ${withoutControls(say(text, t))}\u001b[0m\n`;
 }
-
-const describeAddresses = (addresses: readonly AppAddress[]): readonly Message[] =>
-  addresses.map((address) => message('{0} {1}', ' ', address.url ?? describeForward(address, addresses)));

@@ -26,12 +26,12 @@ export interface WatchConsole {
 
 /** One save is several events, such as a truncation and a write. */
 const saveMs = 3;
-/** Between attempts to reach a lab that is down. */
+/** Between attempts to reach a cluster that is down. */
 const reconnectMs = 1000;
 
 /**
  * Runs a project again at each change of its inputs, and prints its logs, until the signal aborts. It ends earlier,
- * with that run's outcome, if no input is known or a question can't be asked.
+ * with that run's outcome, if no input is known, a question can't be asked, or the user has chosen another cluster.
  */
 export async function watchRuns(host: RunHost, request: RunRequest, terminal: WatchConsole): Promise<RunOutcome> {
   const watch = new RunWatch(host, request, terminal);
@@ -121,29 +121,30 @@ class RunWatch {
       },
     };
     const { outcome, inputs } = await runProject(this.host, this.request, options);
-    this.request = { ...this.request, choosesAgain: false };
+    this.request = { ...this.request, choosesAgain: false, isAfterSave: true };
     // A run that ends early has not read all inputs.
     if (!isWriting) await this.watchInputs([...this.inputs, ...inputs], startMs);
     if (signals.signal.aborted || (outcome.type === 'cancelled' && signals.outdated.aborted)) return;
 
-    if (outcome.type === 'failed' && outcome.isUntried && !(await this.isLabUp()))
-      this.runWhenLabIsBack(AbortSignal.any([signals.signal, this.superseded.signal])).catch(this.ended.reject);
+    if (outcome.type === 'failed' && outcome.isUntried && !(await this.isClusterUp()))
+      this.runWhenClusterIsBack(AbortSignal.any([signals.signal, this.superseded.signal])).catch(this.ended.reject);
     await printer.outcome(outcome);
-    if (this.inputs.length === 0 || (outcome.type === 'cancelled' && !answerer.canAsk)) this.ended.resolve(outcome);
+    const isOver = outcome.type === 'outgrown' || (outcome.type === 'cancelled' && !answerer.canAsk);
+    if (this.inputs.length === 0 || isOver) this.ended.resolve(outcome);
     else if (!signals.outdated.aborted)
       printer.event({ type: 'note', text: message('Watching for changes. Press Ctrl-C to stop.') });
   }
 
-  private async runWhenLabIsBack(signal: AbortSignal): Promise<void> {
+  private async runWhenClusterIsBack(signal: AbortSignal): Promise<void> {
     do await this.host.machine.clock.sleep(reconnectMs, signal);
-    while (!signal.aborted && !(await this.isLabUp()));
+    while (!signal.aborted && !(await this.isClusterUp()));
     if (!signal.aborted) await this.runs.trigger();
   }
 
-  private isLabUp(): Promise<boolean> {
-    return this.host
+  private isClusterUp(): Promise<boolean> {
+    return this.host.cluster
       .connect()
-      .then((lab) => lab.kubectl('', () => undefined).api.text('GET', '/readyz'))
+      .then((connection) => connection.kubectl('', () => undefined).api.text('GET', '/readyz'))
       .then(
         () => true,
         () => false,
@@ -156,20 +157,20 @@ class RunWatch {
   }
 
   private startLogs(workloads: Parameters<LogFollower['follow']>[0]): LogFollower {
-    return followLogs(followingLab(this.host), workloads, {
+    return followLogs(followingCluster(this.host), workloads, {
       clock: this.host.machine.clock,
       onEntries: (entries) => this.answered.then(() => this.terminal.printer.logs(entries)).catch(this.ended.reject),
     });
   }
 }
 
-/** A transport that finds the lab again at each request, because it may come back with another port. */
-function followingLab(host: RunHost): LogTransport {
+/** A transport that finds the cluster again at each request, because it may come back with another port. */
+function followingCluster(host: RunHost): LogTransport {
   // A watch and a stream always follow a list.
   let current: LogTransport;
   return {
     async request(request) {
-      current = (await host.connect()).transport;
+      current = (await host.cluster.connect()).transport;
       return current.request(request);
     },
     watch: (request, sink) => current.watch(request, sink),

@@ -43,6 +43,7 @@ A PATH is a manifest, a folder of manifests, a kustomization or a chart. They ar
   RELEASE=PATH          the name of a chart's release (default: the chart's name)
   -n, --namespace NAME  for charts, and for objects that name none
   -f, --values FILE     a values file for the charts
+  --skip KIND/NAME      leaves this object out
   --url URL             sends the requests there, such as http://shop.default/cart
                         (default: to each Ingress path and HTTP Service)
   --workload NAME,…     disturbs only these, each as NAME or KIND/NAME. A trial takes at most ${workloadsMax}

@@ -15,7 +15,7 @@ import { lookOnce } from '../../../why/keeper/index.ts';
 import type { Machine } from '../../../tools/shared/index.ts';
 import { describeProof, type Snapshot } from '../../../tools/why/index.ts';
 import { existingPart, originOfLiveField } from '../../origins/live-origin.ts';
-import type { WrittenObject } from '../../run/run.ts';
+import type { WrittenObject } from '../written-objects.ts';
 import { readFailedLogs } from './failed-logs.ts';
 import { findInstruction } from './find-instruction.ts';
 import { TriedProject } from './tried-project.ts';

@@ -2,7 +2,7 @@ import { jsonEqual } from '../../../base/index.ts';
 import { jsonForm, parseDockerfile, type SourcePlace } from '../../../formats/index.ts';
 import type { StartInstruction } from '../../../why/index.ts';
 import { startOf } from '../../sources/rendering.ts';
-import type { WrittenObject } from '../../run/run.ts';
+import type { WrittenObject } from '../written-objects.ts';
 
 /** The line of an instruction in the Dockerfile as it was built. Undefined if it comes from the base image. May reject. */
 export async function findInstruction(

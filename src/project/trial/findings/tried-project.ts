@@ -6,7 +6,7 @@ import type { Machine } from '../../../tools/shared/index.ts';
 import { indexOfLive } from '../../origins/live-origin.ts';
 import { renderSource } from '../../sources/render-source.ts';
 import type { RenderHost } from '../../sources/rendering.ts';
-import type { WrittenObject } from '../../run/run.ts';
+import type { WrittenObject } from '../written-objects.ts';
 
 /** The objects that a trial runs, and their sources. Each source is traced at most once, and only when asked. */
 export class TriedProject {

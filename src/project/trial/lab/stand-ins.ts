@@ -1,8 +1,8 @@
 import { addOnOfImage, isAbsentImage, message, otherLanguage, placeholderNamed } from '../../../base/index.ts';
-import { isValidImageName, originalRepositoryOf } from '../../../formats/index.ts';
+import { type MissingImage, originalRepositoryOf } from '../../../formats/index.ts';
 import type { TrialResult } from '../../../formats/messages/index.ts';
-import type { ImageHost } from '../../images/index.ts';
-import type { OtherImages } from '../../run/run.ts';
+import type { LabBuilder } from '../../clusters/lab/lab-builder.ts';
+import type { ProjectImages } from '../../images/project-images.ts';
 
 /** The images of a project for which a trial's lab runs placeholders. */
 export interface StandIns {
@@ -12,11 +12,12 @@ export interface StandIns {
 }
 
 /** Asks the lab which images it lacks. */
-export async function findStandIns({ engine }: ImageHost, { others, isPulled }: OtherImages): Promise<StandIns> {
-  const image = others.filter(isValidImageName);
-  const missing = image.length === 0 ? [] : await engine.get<readonly string[]>('/drydock/missing-images', { image });
+export async function findStandIns(builder: LabBuilder, { others, isPulled }: ProjectImages): Promise<StandIns> {
+  const found =
+    others.length === 0 ? [] : await builder.read<readonly MissingImage[]>('/drydock/missing-images', others);
+  const missing = found.map(({ image }) => image);
   return {
-    all: image.filter((each) => missing.includes(each) || placeholderNamed(originalRepositoryOf(each)) !== undefined),
+    all: others.filter((each) => missing.includes(each) || placeholderNamed(originalRepositoryOf(each)) !== undefined),
     unknown: missing.filter((each) => !isPulled(each) && !isWellKnown(originalRepositoryOf(each))),
   };
 }

@@ -1,10 +1,10 @@
 import { message } from '../../../base/index.ts';
-import { decodeTextFile } from '../../../formats/index.ts';
+import { decodeTextFile, toolOfFile } from '../../../formats/index.ts';
 import type { Files, Machine } from '../../shared/index.ts';
 import { type Content, type Part, ranks } from './part.ts';
 import { configuresNginx, readingOfFile } from './values/read-files.ts';
 
-const shownFiles = /^(?:(?:Docker|Container)file(?:\.[\w-]+)?|(?:docker-)?compose[\w.-]*\.ya?ml|\.dockerignore)$/;
+const shownFiles = /^(?:(?:Docker|Container)file(?:\.[\w-]+)?|\.dockerignore)$/;
 /** Shown only if they configure nginx. */
 const configFiles = /\.conf(?:\.template)?$/;
 /** Shown only as the source of a release. The output of helm may quote them. */
@@ -35,7 +35,8 @@ export async function readFolder({ files, workingFolder, homeFolder }: Machine) 
     if (lines.length >= entriesMax) break;
     const names = await files.list(files.join(workingFolder, folder)).catch(() => []);
     const isWanted = (name: string) =>
-      [shownFiles, configFiles, variableFiles, valueFiles].some((each) => each.test(name));
+      [shownFiles, configFiles, variableFiles, valueFiles].some((each) => each.test(name)) ||
+      toolOfFile(name, () => '') === 'compose';
     const sorted = [...names.filter(isWanted), ...names.filter((name) => !isWanted(name))];
     for (const name of sorted.slice(0, entriesPerFolderMax)) {
       const path = `${folder}${name}`;
@@ -49,7 +50,10 @@ export async function readFolder({ files, workingFolder, homeFolder }: Machine) 
       paths.push(path);
       const facts = [...defined.map(([, key]) => key), ...(hasCrlf ? ['CRLF'] : [])];
       lines.push(`${path}${isFolder ? '/' : ''}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}`);
-      const isHelpful = shownFiles.test(name) || (configFiles.test(name) && configuresNginx(text));
+      const isHelpful =
+        shownFiles.test(name) ||
+        toolOfFile(name, () => '') === 'compose' ||
+        (configFiles.test(name) && configuresNginx(text));
       const isShown = isHelpful && !variableFiles.test(name) && parts.length < shownMax;
       if (isShown) parts.push({ section: 'folder', name: path, ...content, rank: ranks.context - 5, bytesMax: 1400 });
     }

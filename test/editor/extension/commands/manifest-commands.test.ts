@@ -421,7 +421,8 @@ describe('the one question', () => {
       "Force
       Other managers own fields that Deployment app sets.
       Deployment app · spec.replicas: last set by kubectl
-      These fields will get the values of the manifest."
+      These fields will get the values of the manifest.
+      Deployment app: 0 pods become 1."
     `);
     await open(withPort('web'), 'Force').click();
     expect((await live(workload('a'))).spec.replicas).toBe(1);

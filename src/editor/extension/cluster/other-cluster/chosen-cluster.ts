@@ -10,7 +10,7 @@ import { readProxyVariables } from '../../settings.ts';
 import { t } from '../../ui/l10n.ts';
 import { withProgress } from '../../ui/short-notices.ts';
 import { type Choice, type Connection, openConnection } from './connection.ts';
-import type { UserPlaces } from './contexts.ts';
+import type { UserPlaces } from '../../../../project/clusters/computer/index.ts';
 import { showInformation } from '../../ui/notifications.ts';
 
 /** The cluster that the tree, the graph and the editor work with: the lab, or a context of the user's kubeconfig. */
@@ -28,17 +28,8 @@ export interface ChosenCluster extends Pick<Cluster, 'state' | 'onDidChange'>, D
   start(): Promise<ClusterSession>;
   /** Rejects with a text for the user. The cluster is then still chosen, and the lab does not take its place. */
   choose(choice: Choice): Promise<ClusterSession>;
-  /** Connects to a cluster without choosing it yet. */
-  connect(choice: Choice): Candidate;
   /** Does not start the lab. */
   chooseLab(): void;
-}
-
-/** A connection that no view shows. Disposing it closes the connection, unless it was chosen. */
-export interface Candidate extends Disposable {
-  /** Rejects with a text for the user. */
-  readonly session: Promise<ClusterSession>;
-  choose(): void;
 }
 
 /** Where this user's kubeconfig is. No setting changes it, because a workspace could bring that setting. */
@@ -71,7 +62,7 @@ export function createChosenCluster(
     changes.fire({ state, message });
   };
   const listener = lab.onDidChange((change) => other === undefined && changes.fire(change));
-  const connect = (choice: Choice): Candidate => {
+  const choose = (choice: Choice): Promise<ClusterSession> => {
     const connection: Connection = openConnection(choice, {
       places: userPlaces(),
       log: (line) => log.warn(`${choice.context}: ${line}`),
@@ -79,22 +70,10 @@ export function createChosenCluster(
       onPluginPrompt: (text) => void showInformation(`${choice.context}: ${text}`),
       onChange: (change) => other === connection && tell(change),
     });
-    return {
-      session: connection.first,
-      choose() {
-        other?.dispose();
-        other = connection;
-        tell(connection);
-      },
-      dispose() {
-        if (other !== connection) connection.dispose();
-      },
-    };
-  };
-  const choose = (choice: Choice) => {
-    const candidate = connect(choice);
-    candidate.choose();
-    return withProgress(t('Connecting to {0}', choice.context), () => candidate.session);
+    other?.dispose();
+    other = connection;
+    tell(connection);
+    return withProgress(t('Connecting to {0}', choice.context), () => connection.first);
   };
   return {
     get other() {
@@ -122,7 +101,6 @@ export function createChosenCluster(
       return other.session ?? (other.state === 'starting' ? other.first : choose(other.choice));
     },
     choose,
-    connect,
     chooseLab() {
       if (other === undefined) return;
       other.dispose();

@@ -9,7 +9,7 @@ import type { ClusterSession } from '../connection/session.ts';
 import type { ClusterChange } from '../lab/cluster-lifecycle.ts';
 import { t } from '../../ui/l10n.ts';
 import { confirmWrite } from './confirm.ts';
-import type { UserPlaces } from './contexts.ts';
+import type { UserPlaces } from '../../../../project/clusters/computer/index.ts';
 import { createLogin } from './login.ts';
 import { connectOther, type OtherSessionOptions } from './other-session.ts';
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { ProgramCall, ProgramEnd } from '../../../../tools/shared/index.ts';
 import { callOf } from '../../../../platform/real/systems/index.ts';
-import type { UserPlaces } from './contexts.ts';
+import type { UserPlaces } from '../../../../project/clusters/computer/index.ts';
 
 /** How a credential plugin is run. */
 export interface PluginOptions extends Pick<UserPlaces, 'environment' | 'homeFolder' | 'platform'> {

@@ -2,7 +2,7 @@ import { newStatusError } from '../../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../../base/index.ts';
 import { type ClientConfig, readContextConfig } from '../../../../tools/kubectl/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
-import { readUserKubeconfig, type UserPlaces } from './contexts.ts';
+import { readUserKubeconfig, type UserPlaces } from '../../../../project/clusters/computer/index.ts';
 import { type PluginOptions, runPlugin } from './credential-plugin.ts';
 
 /** The credentials of one context. They are kept in memory only. */

@@ -7,6 +7,7 @@ import {
   type ApplyPlan,
   planApply,
   provideMissing,
+  readLabOpenPorts,
   type WriteOptions,
   writePlan,
   type Written,
@@ -40,7 +41,7 @@ export async function applyManifests(
   files: readonly ManifestInFile[],
   options: ApplyOptions,
 ): Promise<readonly ApplyOutcome[]> {
-  const { skipped = [], writer, awaitsRefusal = false, replacesBuilds = false } = options;
+  const { skipped = [], writer, awaitsRefusal = false } = options;
   await spareReleaseObjects(session, files);
   const items = files.map((file) => ({
     ...itemOfFile(file),
@@ -51,8 +52,8 @@ export async function applyManifests(
     // Another cluster takes no dry run without a command.
     command: session.other && 'kubectl apply --dry-run=server',
     keepsRefusals: awaitsRefusal,
-    replacesBuilds,
     addOnOf: (kind) => missingAddOn(session, kind),
+    ...(session.other === undefined && { readOpenPorts: (pod) => readLabOpenPorts(session, pod) }),
   });
 
   const outcomes = new Map<ManifestInFile, ApplyOutcome>();
@@ -135,12 +136,7 @@ async function writeAndReport(
   session: ClusterSession,
   tools: ApplyTools,
   plan: ApplyPlan<FileItem>,
-  {
-    refused,
-    writer,
-    around = (write) => write({}),
-    replacesBuilds,
-  }: ApplyOptions & Pick<WriteOptions<FileItem>, 'refused'>,
+  { refused, writer }: ApplyOptions & Pick<WriteOptions<FileItem>, 'refused'>,
   outcomes: Map<ManifestInFile, ApplyOutcome>,
 ): Promise<void> {
   hideErrorToasts();
@@ -154,23 +150,17 @@ async function writeAndReport(
     const forcesConflicts = plan.steps.some((step) => step.type === 'accepted' && step.conflict !== undefined);
     return writer.write(allowed, { forcesConflicts });
   }
-  await around(async ({ onOutcome, ...progress }) => {
-    await writePlan(allowed, plan, {
-      ...progress,
-      refused,
-      replacesBuilds,
-      installAddOn,
-      commandOf: ({ file: { source, uri } }) =>
-        source?.type === 'kustomization'
-          ? `kubectl apply -k ${path.basename(source.folder)}`
-          : `kubectl apply -f ${path.basename(uri.path)}`,
-      recreate: (recreation) => tools.recreations.run(allowed, recreation),
-      async onWritten(written) {
-        const outcome = await outcomeOf(session, tools, written);
-        outcomes.set(written.step.item.file, outcome);
-        onOutcome?.(outcome);
-      },
-    });
+  await writePlan(allowed, plan, {
+    refused,
+    installAddOn,
+    commandOf: ({ file: { source, uri } }) =>
+      source?.type === 'kustomization'
+        ? `kubectl apply -k ${path.basename(source.folder)}`
+        : `kubectl apply -f ${path.basename(uri.path)}`,
+    recreate: (recreation) => tools.recreations.run(allowed, recreation),
+    async onWritten(written) {
+      outcomes.set(written.step.item.file, await outcomeOf(session, tools, written));
+    },
   });
 }
 

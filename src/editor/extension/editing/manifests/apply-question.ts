@@ -4,18 +4,12 @@ import { StatusError } from '../../../../kubernetes/api/index.ts';
 import {
   type ApplyPlan,
   concernLinesMax,
-  concernOfAddOn,
-  concernOfConflicts,
-  concernOfDuplicates,
-  concernOfNamespaces,
-  concernOfOutages,
   describeOutages,
   describeRecreation,
   describeRemedies,
-  type Duplicate,
   isChange,
+  listConcerns,
   namesCharactersMax,
-  type PlanConcern,
   reasonCharactersMax,
   refusalHeadline,
   type RefusedStep,
@@ -69,13 +63,7 @@ export async function questionOfPlan(
     refusal,
     skippedOf(plan, skipped),
     await serverErrorsOf(language, plan),
-    await duplicatesOf(language, plan),
-    // With a refusal, they depend on the button.
-    refusal === undefined ? await outagesOf(language, plan) : undefined,
-    translated(concernOfConflicts(plan, nameOf)),
-    ...[...plan.addOns.map(concernOfAddOn), concernOfNamespaces(plan.newNamespaces)].map((each) =>
-      translated(each, { isHarmless: true }),
-    ),
+    ...(await concernsOf(language, plan)),
   ].filter((concern) => concern !== undefined);
   const [first] = concerns;
   if (first === undefined) return undefined;
@@ -176,44 +164,23 @@ async function serverErrorsOf(language: LanguageService, { steps }: ApplyPlan<Fi
   };
 }
 
-async function duplicatesOf(
-  language: LanguageService,
-  { duplicates }: ApplyPlan<FileItem>,
-): Promise<Concern | undefined> {
-  const [first] = duplicates;
-  if (first === undefined) return undefined;
-  const describe = async (step: Step<FileItem>): Promise<Duplicate> => {
-    const { uri, start } = await placeOf(language, step);
-    return { name: nameOf(step), place: toMessage('{0}, line {1}', uri.path.split('/').at(-1) ?? '', start.line + 1) };
-  };
-  const concern = concernOfDuplicates(await Promise.all(duplicates.map(describe)));
-  return translated(concern, { place: await placeOf(language, first) });
-}
-
-async function outagesOf(
-  language: LanguageService,
-  { outages, steps }: ApplyPlan<FileItem>,
-): Promise<Concern | undefined> {
-  const [first] = outages;
-  if (first === undefined) return undefined;
-  const own = steps.find(({ ref }) => ref.kind === 'Service' && ref.name === first.service.name);
-  const changed = steps.filter(isChange);
-  const blamed =
-    own !== undefined && changed.includes(own)
-      ? own
-      : changed.find(({ ref }) => ref.kind !== 'Service' && ref.apiVersion === 'apps/v1');
-  const place = await placeOf(language, blamed ?? changed[0] ?? (steps[0] as Step<FileItem>));
-  return translated(concernOfOutages(outages), { place });
-}
-
-function translated(concern: PlanConcern | undefined, more: Partial<Concern> = {}): Concern | undefined {
-  if (concern === undefined) return undefined;
-  return {
-    headline: say(concern.headline, t),
-    lines: sayLines(concern.lines),
-    button: say(concern.button, t),
-    ...more,
-  };
+async function concernsOf(language: LanguageService, plan: ApplyPlan<FileItem>): Promise<readonly Concern[]> {
+  const listed = await listConcerns(plan, {
+    nameOf,
+    async placeOf(step) {
+      const { uri, start } = await placeOf(language, step);
+      return toMessage('{0}, line {1}', uri.path.split('/').at(-1) ?? '', start.line + 1);
+    },
+  });
+  return Promise.all(
+    listed.map(async ({ headline, lines, button, step, isHarmless }) => ({
+      headline: say(headline, t),
+      lines: sayLines(lines),
+      button: say(button, t),
+      ...(step && { place: await placeOf(language, step) }),
+      ...(isHarmless && { isHarmless }),
+    })),
+  );
 }
 
 const sayLines = (lines: readonly Message[]): readonly string[] => lines.map((line) => say(line, t));

@@ -1,9 +1,8 @@
-import type { ApplyPlan, WriteOptions } from '../../../../project/apply/index.ts';
+import type { ApplyPlan } from '../../../../project/apply/index.ts';
 import type { Recreation } from '../../../../project/apply/send/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { Action } from '../../ui/ask.ts';
 import type { LanguageService } from '../language/language-service.ts';
-import type { ApplyOutcome } from './apply-outcomes.ts';
 import type { ApplyProblems } from './apply-problems.ts';
 import type { ManifestInFile } from './manifest-in-file.ts';
 import type { FileItem } from './plan-items.ts';
@@ -25,14 +24,10 @@ export interface ApplyOptions {
   readonly skipped?: readonly Skipped[];
   /** The open lesson waits for a refused request, which a remedy would make impossible. */
   readonly awaitsRefusal?: boolean;
-  /** Sends the images as they are, also if an object runs builds of them from Run on a Real Cluster. */
-  readonly replacesBuilds?: boolean;
   /** The live objects of these manifests are deleted first. The caller's question has to say so. */
   readonly replaced?: readonly ManifestInFile[];
   /** The caller's own question, which is asked in the lab too. The plan's lines go into the same dialog. */
   question?(plan: ApplyPlan<FileItem>): Action | undefined;
-  /** Runs after the answer, and calls `write` when it is ready, for example after a build. */
-  around?(write: (progress: WriteProgress) => Promise<void>): Promise<void>;
   /** Writes the objects in place of the plan, as Helm does. It is not called if one is refused. There are no outcomes. */
   readonly writer?: {
     /** The dry runs are server-side applies of this manager. */
@@ -40,10 +35,4 @@ export interface ApplyOptions {
     /** The missing namespaces exist by now. forcesConflicts: the user has agreed to take the fields of other managers. */
     write(allowed: ClusterSession, answer: { readonly forcesConflicts: boolean }): Promise<void>;
   };
-}
-
-/** Follows the writes of an apply, and may stop them. */
-export interface WriteProgress
-  extends Pick<WriteOptions<FileItem>, 'signal' | 'stopsAtFailure' | 'onNamespaceCreated'> {
-  onOutcome?(outcome: ApplyOutcome): void;
 }

@@ -8,7 +8,6 @@ import {
   concernOfOrigin,
   concernsOfRelease,
   findReleaseOrigin,
-  isSameFile,
   isUnchanged,
   type PreparedRelease,
   type ReleaseConcern,
@@ -89,9 +88,7 @@ export async function applyRelease(
 
 /** Empty unless the release may be that of another project. */
 async function concernsOfOrigin(lab: ClusterSession, prepared: PreparedRelease): Promise<readonly ReleaseConcern[]> {
-  const isOtherFolder = async (folder: string): Promise<boolean> =>
-    (await listedDisk.stat(folder)) !== undefined && !(await isSameFile(listedDisk, folder, prepared.source.folder));
-  const origin = await findReleaseOrigin(prepared, await readAppliedSources(lab), isOtherFolder);
+  const origin = await findReleaseOrigin(listedDisk, prepared, await readAppliedSources(lab));
   const concern = concernOfOrigin(prepared, origin, (folder) => folder);
   return concern === undefined ? [] : [concern];
 }
@@ -176,7 +173,7 @@ async function write(
   };
   const hasHooks = objects.some(({ role }) => role === 'hook');
   await whileWriting(isInstall ? t('Installing {0}', name) : t('Upgrading {0}', name), hasHooks, (signal) =>
-    runJob({ ...place, signal }, 'writeRelease', draft, forcesConflicts),
+    runJob({ ...place, signal }, 'writeRelease', draft, { forcesConflicts }),
   );
   tell(isInstall ? t('Release {0} installed', name) : t('Release {0} upgraded to revision {1}', name, version));
   if (warnings.length > 0)

@@ -5,7 +5,6 @@ import { say } from '../../../../base/index.ts';
 import type { ChartSource } from '../../../../formats/messages/index.ts';
 import { refKey } from '../../../../kubernetes/api/index.ts';
 import { listObjects, type ReleaseObject } from '../../../../project/index.ts';
-import { createNodeFiles } from '../../../../tools/shared/index.ts';
 import { targetName } from '../../../language/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { agrees } from '../../ui/ask.ts';
@@ -54,19 +53,6 @@ export async function applyChart(
   await tools.manifests.apply(session, files, {
     question: () => ({ message, detail: `${listManifests(session, files)}\n\n${note}`, yes: t('Apply') }),
   });
-}
-
-/** The objects that the saved files give another cluster. Undefined if the user has been told of a failure. */
-export async function renderSavedChart(
-  tools: ChartTools,
-  session: ClusterSession,
-  chart: ChartSource,
-): Promise<readonly ManifestInFile[] | undefined> {
-  const source = begin(session, chart);
-  await spareRelease(session, source, 'upgrade');
-  const runJob: ChartTools['runJob'] = (place, ...job) =>
-    tools.runJob({ ...place, files: createNodeFiles(source.folder) }, ...job);
-  return renderWithoutRelease({ ...tools, runJob }, session, source);
 }
 
 /** Shows the deployed revision beside the next one. */

@@ -2,7 +2,6 @@ import { lazyLoad } from '../../../../base/index.ts';
 import type { ChartSource } from '../../../../formats/messages/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
-import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
 import type { ChartApplyOptions, ChartTools } from './chart-tools.ts';
 import type { RunReleaseJob } from './release-thread.ts';
 
@@ -11,8 +10,6 @@ export interface ChartActions extends Readonly<Record<'diffChart' | 'deleteChart
   applyChart(session: ClusterSession, source: ChartSource, options?: ChartApplyOptions): Promise<void>;
   /** Only reads. True if the chart renders other objects than its release has. */
   readonly hasUnappliedEdits: ChartAction<boolean>;
-  /** Only reads. The objects for another cluster, or undefined if the user has been told of a failure. */
-  readonly renderSavedChart: ChartAction<readonly ManifestInFile[] | undefined>;
   readonly runReleaseJob: RunReleaseJob;
 }
 
@@ -36,7 +33,5 @@ export function createChartActions(parts: Omit<ChartTools, 'runJob'>, bundlesFol
     deleteChart: action('deleteChart'),
     hasUnappliedEdits: async (...args) =>
       (await import('./chart-actions.ts')).hasUnappliedEdits(await loadTools(), ...args),
-    renderSavedChart: async (...args) =>
-      (await import('./chart-actions.ts')).renderSavedChart(await loadTools(), ...args),
   };
 }

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { type Disposable, DisposableStore, Emitter, jsonEqual, type Listen } from '../../../../base/index.ts';
 import type { ProjectSource } from '../../../../formats/messages/index.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
-import { isIn } from '../../cluster/other-cluster/contexts.ts';
+import { isIn } from '../../../../project/clusters/computer/index.ts';
 import { afterPause } from '../../ui/after-pause.ts';
 import { openDocumentOf } from '../../ui/documents.ts';
 import { t } from '../../ui/l10n.ts';

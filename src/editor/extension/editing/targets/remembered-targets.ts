@@ -1,7 +1,7 @@
 import type * as vscode from 'vscode';
 import type { ProjectSource } from '../../../../formats/messages/index.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
-import { isIn } from '../../cluster/other-cluster/contexts.ts';
+import { isIn } from '../../../../project/clusters/computer/index.ts';
 
 /** The user's answer for a folder and a cluster. */
 interface Answer {

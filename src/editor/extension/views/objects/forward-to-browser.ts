@@ -65,7 +65,7 @@ export async function openWebApp(forwards: Forwards, session: ClusterSession): P
 }
 
 /** The Services that may serve pages. Without any, the workloads and pods that may. */
-export function webAppsAmong(objects: readonly { ref: ObjectRef; body: unknown }[]): readonly ObjectRef[] {
+function webAppsAmong(objects: readonly { ref: ObjectRef; body: unknown }[]): readonly ObjectRef[] {
   const hasWebPort = (body: unknown, field: string) =>
     findAll(body, field).some(({ text }) => mayServePages(Number(text)));
   const services = objects.filter(
@@ -79,7 +79,7 @@ export function webAppsAmong(objects: readonly { ref: ObjectRef; body: unknown }
 }
 
 /** Asks only if there are several. */
-export async function pickWebApp(apps: readonly ObjectRef[]): Promise<ObjectRef | undefined> {
+async function pickWebApp(apps: readonly ObjectRef[]): Promise<ObjectRef | undefined> {
   if (apps.length === 1) return apps[0];
   const items = apps.map((ref) => ({ label: ref.name, description: `${ref.kind} · ${ref.namespace}`, ref }));
   return (await vscode.window.showQuickPick(items, { title: t('Open in Browser') }))?.ref;

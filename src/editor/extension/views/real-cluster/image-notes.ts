@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { toolOfFile } from '../../../../formats/index.ts';
 import { type Disposable, DisposableStore, say } from '../../../../base/index.ts';
 import { isOfLesson } from '../../editing/documents/file-namespace.ts';
 import { looksLikeManifest } from '../../editing/documents/looks-like-manifest.ts';
@@ -41,7 +42,7 @@ function notesOf(document: vscode.TextDocument): vscode.Diagnostic[] {
   const text = document.getText();
   if (text.length > charactersMax) return [];
   const isDockerfile = document.languageId === 'dockerfile';
-  const isCompose = /^services:/m.test(text);
+  const isCompose = toolOfFile(document.uri.path, () => text) === 'compose';
   if (!isDockerfile && !isCompose && !looksLikeManifest(text)) return [];
   const wayOut = sayWayOut(isCompose);
   return findImageLimits(text, isDockerfile).map(({ line, column, image, limit }) => {

@@ -1,19 +1,25 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { fieldsOf, messageOf, withoutControls } from '../../../../base/index.ts';
+import { fieldsOf, sayError, withoutControls } from '../../../../base/index.ts';
 import { commandText } from '../../../../formats/index.ts';
 import { platform } from '../../../../platform/real/systems/index.ts';
 import { mayServePages } from '../../../../why/index.ts';
 import { agrees } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
-import type { ComposeProject } from './find-project.ts';
-import { dockerHostNote, unsavedNote } from './plan-question.ts';
-import { pathArgument } from './project-files.ts';
+import type { ComposeProject } from './find-compose.ts';
+import { homedir } from 'node:os';
+import { listUnsavedFiles } from '../terminal/unsaved-documents.ts';
 import { parseProjectFile } from '../../../../project/index.ts';
-import { type Command, findRealProgram, realEnvironment } from './real-programs.ts';
-import { inRunTerminal } from './real-run.ts';
+import {
+  type Command,
+  dockerEndpointOf,
+  findRealProgram,
+  isIn,
+  realEnvironment,
+} from '../../../../project/clusters/computer/index.ts';
+import { withShownDocker } from './real-run.ts';
 import { dockerInstallUrl } from './setup-guide.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
 import { fileUri } from '../../ui/local-files.ts';
@@ -28,31 +34,32 @@ const envFileBytesMax = 1024 * 1024;
 /** Hands a Compose file to the user's own Docker, after one question. */
 export async function runCompose(tools: Tools, project: ComposeProject): Promise<void> {
   const { folder, files } = project;
+  const environment = realEnvironment(process.env, platform);
   try {
-    findRealProgram('docker', realEnvironment(process.env, platform), platform);
+    findRealProgram('docker', environment, platform);
   } catch (error) {
-    return offerInstallation(messageOf(error));
+    return offerInstallation(sayError(error, t));
   }
-  const flags = files.map(({ file }) => `--file=${pathArgument(folder, file)}`);
+  const flags = files.map(({ file }) => `--file=./${path.basename(file)}`);
   if (await lacksName(project)) flags.push(`--project-name=${nameForFolder(folder)}`);
   const compose = (...args: readonly string[]): Command => ['docker', 'compose', ...flags, ...args];
   const up = compose('up', '--build', '--detach');
   const name = withoutControls(vscode.workspace.asRelativePath(fileUri(files[0].file)));
+  const unsaved = listUnsavedFiles().flatMap((file) => (isIn(folder, file.path) ? path.basename(file.path) : []));
   const notes = [
     commandText(up, platform),
-    dockerHostNote(),
-    unsavedNote(folder, []),
+    t('Your real Docker at {0} runs it.', dockerEndpointOf(environment, homedir())),
+    unsaved.length > 0 && t('Unsaved changes are not used: {0}', unsaved.join(', ')),
     t('If it also runs in the lab, free its ports first: type {0} in the Drydock terminal.', 'docker compose down'),
     t('Real containers can reach your network and your files.'),
   ];
   const detail = notes.flatMap((note) => (note ? withoutControls(note) : [])).join('\n\n');
   if (!(await agrees({ message: t('Run {0} with your real Docker?', name), detail, yes: t('Run') }))) return;
 
-  const table = await inRunTerminal('Docker Compose', async ({ findDocker, print }) => {
-    const docker = await findDocker(folder);
+  const table = await withShownDocker('Docker Compose', folder, async (docker) => {
     await docker.run(up);
     const output = await docker.run(compose('ps', '--all'));
-    print(
+    docker.print(
       t('To stop it, run this in an ordinary terminal in {0}: {1}', folder, commandText(compose('down'), platform)),
     );
     return output;

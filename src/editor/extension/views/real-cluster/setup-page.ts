@@ -4,8 +4,8 @@ import { platform } from '../../../../platform/real/systems/index.ts';
 import { firstTextColumn } from '../../ui/editor-column.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
-import type { Subject } from './find-source.ts';
-import { type ClusterSearch, localTools } from './local-clusters.ts';
+import type { Subject } from './find-start.ts';
+import { type ClusterSearch, localTools } from '../../../../project/clusters/computer/index.ts';
 import { type SetupStep, setupGuide } from './setup-guide.ts';
 
 const styles = `

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../../base/index.ts';
-import type { RunRequest } from '../../../../formats/messages/index.ts';
+import { isRunSuccess, type RunRequest } from '../../../../formats/messages/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
 import { repeatRuns } from '../../../../project/run/index.ts';
 import { runtime } from '../../runtime/runtime.ts';
@@ -20,6 +20,9 @@ interface WantedRun {
   /** False for a run after a save. */
   readonly isManual: boolean;
 }
+
+const isSameRun = (one: RunRequest | undefined, { root, start, context }: RunRequest): boolean =>
+  one?.root === root && one.start === start && one.context === context;
 
 /** The runs of a window, one at a time. They share a terminal and a thread. */
 export class LabRuns implements Disposable {
@@ -51,21 +54,21 @@ export class LabRuns implements Disposable {
   }
 
   /** Runs the project of a file or folder, or else that of the window. Resolves when the outcome is shown. */
-  async run(given: unknown, choosesAgain = false): Promise<void> {
-    const request = await requestFor(this.tools, given);
-    await this.want({ request: { ...request, choosesAgain }, isManual: true });
+  async run(given: unknown, more: Pick<RunRequest, 'choosesAgain' | 'context' | 'targets'> = {}): Promise<void> {
+    const request = await requestFor(this.tools, given, more.context);
+    await this.want({ request: { ...request, ...more }, isManual: true });
   }
 
   /** Turns Run on Save on, with a first run. If it is on already, offers to stop it. */
-  async runOnSave(given: unknown): Promise<void> {
+  async runOnSave(given: unknown, context?: string): Promise<void> {
     const isOn = given instanceof vscode.Uri ? this.onSave?.follows(given) : this.onSave !== undefined;
     if (isOn) return this.showOnSaveMenu();
 
-    const request = await requestFor(this.tools, given);
+    const request = await requestFor(this.tools, given, context);
     this.stopOnSave();
     this.onSave = new RunOnSave(this.tools, request, (again) => void this.want({ request: again, isManual: false }));
     // The user has just seen this project's run, and needs no second notification.
-    const isShown = this.ready?.root === request.root && this.ready.start === request.start && !this.onSave.isPaused;
+    const isShown = isSameRun(this.ready, request) && !this.onSave.isPaused;
     await this.want({ request, isManual: !isShown });
   }
 
@@ -113,7 +116,8 @@ export class LabRuns implements Disposable {
     const { root } = request;
     const onSave = this.onSave?.root === root ? this.onSave : undefined;
     const isAwaited = this.awaited.delete(root) || isManual;
-    if (tools.lessonMode.isOn || (!isManual && (onSave === undefined || onSave.isPaused))) return;
+    const isInLesson = tools.lessonMode.isOn && request.context === undefined;
+    if (isInLesson || (!isManual && (onSave === undefined || onSave.isPaused))) return;
     const notifiesOfFailure = isAwaited || onSave?.hasFailed !== true;
 
     const stopping = new AbortController();
@@ -127,8 +131,8 @@ export class LabRuns implements Disposable {
     const result = await runOnce({ tools, terminal, runner, request, isManual, stopping, outdated });
     onSave?.endRun(request, result);
     this.current = undefined;
-    this.ready = result.outcome.type === 'ready' ? request : undefined;
-    if (result.outcome.type === 'cancelled') {
+    this.ready = isRunSuccess(result.outcome) ? request : undefined;
+    if (result.outcome.type === 'cancelled' || result.outcome.type === 'outgrown') {
       if (outdated.aborted && !stopping.signal.aborted) {
         if (isAwaited) this.awaited.add(root);
         return; // the next run follows
@@ -137,7 +141,7 @@ export class LabRuns implements Disposable {
     }
 
     // A failure after a save must not open its file while the user types.
-    const isLoud = isManual || (isAwaited && result.outcome.type === 'ready');
+    const isLoud = isManual || (isAwaited && isRunSuccess(result.outcome));
     const offersRunOnSave = this.onSave?.root !== root;
     await showOutcome(result, {
       tools,

@@ -1,9 +1,11 @@
+import { homedir } from 'node:os';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore, shortText } from '../../../../base/index.ts';
-import type { RunOutcome, RunRequest, RunResult } from '../../../../formats/messages/index.ts';
+import { isRunSuccess, type RunOutcome, type RunRequest, type RunResult } from '../../../../formats/messages/index.ts';
 import { canonicalPath } from '../../../../project/index.ts';
-import { isIn } from '../../cluster/other-cluster/contexts.ts';
+import { dockerEndpointOf, isIn, realEnvironment } from '../../../../project/clusters/computer/index.ts';
+import { platform } from '../../../../platform/real/systems/index.ts';
 import { onSettingChange } from '../../settings.ts';
 import { type AfterPause, afterPause } from '../../ui/after-pause.ts';
 import { t } from '../../ui/l10n.ts';
@@ -30,6 +32,8 @@ export class RunOnSave implements Disposable {
   private readonly nextRun: AfterPause;
   /** A save repeats the folder's last run that the user has not cancelled. */
   private start: string | undefined;
+  /** The real cluster of that run. Undefined: the lab. */
+  private context: string | undefined;
   /** Empty until a run has named some. */
   private inputs: readonly string[] = [];
   /** The names of the app's workloads. Empty until a run has named some. */
@@ -37,15 +41,16 @@ export class RunOnSave implements Disposable {
   /** While a run is at work: the saved files that may turn out to be among its inputs. */
   private savedDuringRun: Set<string> | undefined;
   /** That of the last run that was not cancelled. */
-  private outcome: RunOutcome['type'] | undefined;
+  private outcome: RunOutcome | undefined;
 
-  constructor(tools: LabRunTools, { root, start }: RunRequest, run: (request: RunRequest) => void) {
+  constructor(tools: LabRunTools, { root, start, context }: RunRequest, run: (request: RunRequest) => void) {
     this.tools = tools;
     this.root = root;
     this.start = start;
+    this.context = context;
     const { disposables } = this;
     const pauseMs = () => (vscode.workspace.textDocuments.some(this.isUnsavedInput) ? saveAllMs : 0);
-    this.nextRun = disposables.add(afterPause(pauseMs, () => run({ root, start: this.start })));
+    this.nextRun = disposables.add(afterPause(pauseMs, () => run({ root, start: this.start, context: this.context })));
 
     const { workspace } = vscode;
     disposables.add(workspace.onDidSaveTextDocument(({ uri }) => this.takeChanges([uri])));
@@ -68,7 +73,7 @@ export class RunOnSave implements Disposable {
 
   /** True from a run that has failed until one succeeds. */
   get hasFailed(): boolean {
-    return this.hasRun && this.outcome !== 'ready';
+    return this.outcome !== undefined && !isRunSuccess(this.outcome);
   }
 
   get hasRun(): boolean {
@@ -92,12 +97,17 @@ export class RunOnSave implements Disposable {
   }
 
   /** Call this after that run. */
-  endRun({ start }: RunRequest, { outcome: { type }, inputs, workloads }: RunResult): void {
+  endRun({ start, context }: RunRequest, { outcome, inputs, workloads }: RunResult): void {
     // A run that has stopped early does not know all inputs.
-    const known = type === 'ready' ? [] : this.inputs;
+    const known = isRunSuccess(outcome) ? [] : this.inputs;
     this.inputs = [...new Set([...known, ...inputs])];
-    if (type !== 'cancelled') {
-      this.outcome = type;
+    if (outcome.type !== 'cancelled' && outcome.type !== 'outgrown') {
+      this.outcome = outcome;
+      if (context !== this.context)
+        void showInformation(
+          context === undefined ? t('Run on Save now uses your lab.') : t('Run on Save now uses {0}.', context),
+        );
+      this.context = context;
       this.followApp(
         workloads.map(({ name }) => name),
         start !== this.start,
@@ -153,7 +163,21 @@ export class RunOnSave implements Disposable {
 
   private whyPaused(): string | undefined {
     if (this.tools.lessonMode.isOn) return t('It pauses while a lesson or an exam is open.');
-    return this.tools.cluster.own.state === 'stopped' ? t('It pauses while your lab is stopped.') : undefined;
+    return this.context === undefined && this.tools.cluster.own.state === 'stopped'
+      ? t('It pauses while your lab is stopped.')
+      : undefined;
+  }
+
+  /** `place` is empty for the lab. */
+  private describePlace(): { readonly place: string; readonly effect: string } {
+    const { context } = this;
+    const app = listNames(this.workloads) || path.basename(this.root);
+    if (context === undefined) return { place: '', effect: t('Each save runs {0} in your lab.', app) };
+    const docker = dockerEndpointOf(realEnvironment(process.env, platform), homedir());
+    return {
+      place: ` · ${context} · ${docker.split('/').findLast(Boolean)}`,
+      effect: t('Each save builds {0} with the Docker at {1}, and runs it on {2}.', app, docker, context),
+    };
   }
 
   private show(): void {
@@ -168,12 +192,10 @@ export class RunOnSave implements Disposable {
       paused: t('Run on Save: paused'),
     }[state];
     item.name = t('Run on Save');
-    item.text = `$(${icons[state]}) ${label}`;
-    item.accessibilityInformation = { label };
-    item.tooltip = [
-      pause ?? t('Each save runs {0} in your lab.', listNames(this.workloads) || path.basename(this.root)),
-      t('Click to stop it, or to see the output.'),
-    ].join(' ');
+    const { place, effect } = this.describePlace();
+    item.text = `$(${icons[state]}) ${label}${place.replaceAll('$(', '\\$(')}`;
+    item.accessibilityInformation = { label: label + place };
+    item.tooltip = [pause ?? effect, t('Click to stop it, or to see the output.')].join(' ');
     item.backgroundColor = state === 'failed' ? new vscode.ThemeColor('statusBarItem.errorBackground') : undefined;
   }
 }

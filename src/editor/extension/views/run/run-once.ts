@@ -4,14 +4,16 @@ import { type Message, message, say, sayError } from '../../../../base/index.ts'
 import type { RunEvent, RunQuestion, RunRequest, RunResult } from '../../../../formats/messages/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
 import { ownLabTargetsBelow } from '../../editing/targets/remembered-targets.ts';
+import { readUserKubeconfig } from '../../../../project/clusters/computer/index.ts';
+import { userPlaces } from '../../cluster/other-cluster/chosen-cluster.ts';
 import { readNetworkVariables } from '../../settings.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';
 import { withCancellableProgress } from '../../ui/short-notices.ts';
 import type { RunTerminal } from '../terminal/run-terminal.ts';
 import { askRunQuestion } from './ask-run-question.ts';
 import { batchEvents } from './batch-events.ts';
-import { type LabRunTools, sayOtherCluster } from './run-tools.ts';
-import { resultOf, type WarmRunner } from './warm-runner.ts';
+import { connectTo, type LabRunTools, sayOtherCluster } from './run-tools.ts';
+import { resultOf, type RunJob, type WarmRunner } from './warm-runner.ts';
 
 /** One run, and where it is shown. */
 export interface ShownRun {
@@ -25,19 +27,21 @@ export interface ShownRun {
   readonly outdated: AbortSignal;
 }
 
-/** Starts the user's lab, runs the project there, and prints its steps. An error is a failed outcome. */
+/** Runs the project on the request's cluster, and prints its steps. An error is a failed outcome. */
 export async function runOnce(run: ShownRun): Promise<RunResult> {
   const { tools, terminal, request, isManual, stopping } = run;
-  const title = t('Running {0} in your lab', path.basename(request.root));
-  const otherCluster = sayOtherCluster(tools);
+  const { root, context } = request;
+  const name = path.basename(root);
+  const title = context === undefined ? t('Running {0} in your lab', name) : t('Running {0} on {1}', name, context);
+  const otherCluster = context === undefined ? sayOtherCluster(tools, context) : undefined;
   terminal.open();
   terminal.printHeading(title);
   if (otherCluster !== undefined) terminal.print(otherCluster);
   try {
-    if (!isManual) return await runInLab(run, () => undefined);
+    if (!isManual) return await runInThread(run, () => undefined);
     return await withCancellableProgress(title, (showState, token) => {
       token.onCancellationRequested(() => stopping.abort());
-      return runInLab(run, showState);
+      return runInThread(run, showState);
     });
   } catch (error) {
     if (error instanceof vscode.CancellationError) return resultOf({ type: 'cancelled' });
@@ -53,23 +57,11 @@ export function printRunEvent(terminal: RunTerminal, event: RunEvent): void {
   else terminal.printCommand(event.command);
 }
 
-async function runInLab(run: ShownRun, showState: (text: string) => void): Promise<RunResult> {
+async function runInThread(run: ShownRun, showState: (text: string) => void): Promise<RunResult> {
   const { tools, terminal, runner, request, isManual, stopping, outdated } = run;
-  const { cluster } = tools;
   const { signal } = stopping;
-  let { session } = cluster.own;
-  if (session === undefined) {
-    showState(t('Starting the cluster'));
-    session = await cluster.own.start();
-    showState('');
-  }
-  const variables = {
-    ...readNetworkVariables(),
-    DRYDOCK_LAB: cluster.folderOf(undefined),
-    DRYDOCK_KUBECONFIG: session.kubeconfigPath,
-    KUBECONFIG: session.kubeconfigPath,
-  };
-
+  const { context } = request;
+  const place = await (context === undefined ? startLab(tools, showState) : placeOfRealRun(tools));
   const showEvent = (event: RunEvent): void => {
     if (event.type === 'step') showState(say(event.title, t));
     printRunEvent(terminal, event);
@@ -84,10 +76,49 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
     return undefined;
   };
 
-  const targets = ownLabTargetsBelow(tools.context.workspaceState, request.root);
-  const job = { request: { ...request, targets, isRepeat: !isManual }, session, variables, signal, outdated, ask };
-  const result = await runner.run({ ...job, onEvent: events.add }).finally(events.flush);
+  // The graph shows how the pods start. The run itself reports a cluster that does not answer.
+  const showCluster = (): void =>
+    void connectTo(tools, context).then(
+      () => tools.graph.show(),
+      () => undefined,
+    );
+
+  const targets = [...(request.targets ?? []), ...ownLabTargetsBelow(tools.context.workspaceState, request.root)];
+  const job: RunJob = {
+    ...place,
+    request: { ...request, targets, isRepeat: !isManual, isAfterSave: !isManual },
+    signal,
+    outdated,
+    ask,
+    onEvent: events.add,
+    onWriting: isManual && context !== undefined ? showCluster : undefined,
+  };
+  const result = await runner.run(job).finally(events.flush);
   if (unanswered === undefined) return result;
-  const reason = message('{0}\nRun on Save asks nothing. To answer, use Run in the Lab.', unanswered);
+  const command = context === undefined ? message('Run in the Lab') : message('Run on a Real Cluster');
+  const reason = message('{0}\nRun on Save asks nothing. To answer, use {1}.', unanswered, command);
   return { ...result, outcome: { type: 'failed', reason } };
+}
+
+type RunPlace = Pick<RunJob, 'session' | 'variables'>;
+
+async function startLab({ cluster }: LabRunTools, showState: (text: string) => void): Promise<RunPlace> {
+  let { session } = cluster.own;
+  if (session === undefined) {
+    showState(t('Starting the cluster'));
+    session = await cluster.own.start();
+    showState('');
+  }
+  const kubeconfigs = { DRYDOCK_KUBECONFIG: session.kubeconfigPath, KUBECONFIG: session.kubeconfigPath };
+  return {
+    session,
+    variables: { ...readNetworkVariables(), DRYDOCK_LAB: cluster.folderOf(undefined), ...kubeconfigs },
+  };
+}
+
+/** The lab need not run. Its folder has the answers that the user has given there. */
+async function placeOfRealRun({ cluster, chosen }: LabRunTools): Promise<RunPlace> {
+  const { files } = await readUserKubeconfig(userPlaces());
+  const own = { DRYDOCK_LAB: cluster.folderOf(undefined), DRYDOCK_USER_KUBECONFIG: files.join(path.delimiter) };
+  return { session: chosen, variables: { ...readNetworkVariables(), ...own } };
 }

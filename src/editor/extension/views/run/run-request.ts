@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { RunRequest } from '../../../../formats/messages/index.ts';
-import { isIn } from '../../cluster/other-cluster/contexts.ts';
+import { isIn } from '../../../../project/clusters/computer/index.ts';
 import { isOfLesson } from '../../editing/documents/file-namespace.ts';
 import { t } from '../../ui/l10n.ts';
 import { isLocalFile } from '../../ui/local-files.ts';
@@ -12,9 +12,13 @@ import type { LabRunTools } from './run-tools.ts';
  * Checks that the user may run a file or folder now, and saves the files of its project. Without one, it takes the
  * active editor's file, or else the window's folder. Rejects with the reason, or if the user cancels.
  */
-export async function requestFor({ lessonMode }: Pick<LabRunTools, 'lessonMode'>, given: unknown): Promise<RunRequest> {
+export async function requestFor(
+  { lessonMode }: Pick<LabRunTools, 'lessonMode'>,
+  given: unknown,
+  context?: string,
+): Promise<RunRequest> {
   const start = given instanceof vscode.Uri ? given : activeFile();
-  if (lessonMode.isOn || (start !== undefined && isOfLesson(start)))
+  if ((lessonMode.isOn && context === undefined) || (start !== undefined && isOfLesson(start)))
     throw new Error(t('Lessons and exams teach these commands. Close them, and run a project of your own.'));
   requireTrust();
   const folder = start === undefined ? await pickFolder() : vscode.workspace.getWorkspaceFolder(start);
@@ -26,7 +30,7 @@ export async function requestFor({ lessonMode }: Pick<LabRunTools, 'lessonMode'>
   );
   // A save that fails has shown its reason.
   if ((await Promise.all(unsaved.map(saveUnlessMisread))).includes(false)) throw new vscode.CancellationError();
-  return { root, start: start?.fsPath };
+  return { root, start: start?.fsPath, context };
 }
 
 function activeFile(): vscode.Uri | undefined {

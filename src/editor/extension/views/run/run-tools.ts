@@ -1,5 +1,6 @@
 import type * as vscode from 'vscode';
 import type { Listen } from '../../../../base/index.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
 import { labNameOf } from '../../cluster/lab/lab-name.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
@@ -15,19 +16,27 @@ export interface LessonMode {
   readonly onDidChange: Listen<void>;
 }
 
-/** The parts of the extension that Run in the Lab uses. */
+/** The parts of the extension that Run uses. */
 export interface LabRunTools extends Reporter {
   readonly context: Pick<vscode.ExtensionContext, 'extensionPath' | 'workspaceState'>;
   readonly cluster: Pick<WindowLabs, 'own' | 'exerciseId' | 'folderOf'>;
-  readonly chosen: Pick<ChosenCluster, 'other'>;
+  readonly chosen: Pick<ChosenCluster, 'other' | 'start' | 'choose'>;
   readonly lessonMode: LessonMode;
   readonly objects: Pick<ObjectActions, 'logs' | 'openInBrowser'>;
   readonly forwards: Pick<Forwards, 'openInBrowser'>;
-  readonly graph: Pick<GraphPanel, 'showNamespaces' | 'explain' | 'closeAnswer'>;
+  readonly graph: Pick<GraphPanel, 'show' | 'showNamespaces' | 'explain' | 'closeAnswer'>;
 }
 
-/** A sentence if the window shows another cluster than the user's own lab, which a run always uses. */
-export function sayOtherCluster({ chosen, cluster }: LabRunTools): string | undefined {
+/** A sentence if the window shows another cluster than that of a run. Without a context, that is the user's own lab. */
+export function sayOtherCluster({ chosen, cluster }: LabRunTools, context: string | undefined): string | undefined {
   const name = chosen.other?.choice.context ?? (cluster.exerciseId && labNameOf(cluster.exerciseId));
+  if (context !== undefined)
+    return name === context ? undefined : t('It runs on {0}, which this window does not show.', context);
   return name && t('Run uses only your own lab. This window shows “{0}”, where nothing changes.', name);
+}
+
+/** Connects to the cluster of a run. The window then shows it, if it is not the lab. */
+export function connectTo({ chosen, cluster }: LabRunTools, context: string | undefined): Promise<ClusterSession> {
+  if (context === undefined) return cluster.own.start();
+  return chosen.other?.choice.context === context ? chosen.start() : chosen.choose({ context });
 }

@@ -1,14 +1,14 @@
 import { createDeferred, type Deferred } from '../../../../base/index.ts';
 import type { RunQuestion, RunRequest, TrialRequest } from '../../../../formats/messages/index.ts';
-import { createRunHost, runProject } from '../../../../project/run/index.ts';
+import { createHostFor, type RunHost, runProject } from '../../../../project/run/index.ts';
 import { createNodeMachine } from '../../../../tools/shared/index.ts';
 import type { RunThread, RunThreadListener, Variables } from '../../runtime/run-thread.ts';
 
-/** The thread's side: does the runs that arrive, all on one host, and the trials. The listener is the extension. */
+/** The thread's side: does the runs that arrive, with one host for each cluster, and the trials. The listener is the extension. */
 export function serveRuns({ onMessage: post, onCrash }: RunThreadListener, variables: Variables = {}): RunThread {
   const own = createNodeMachine();
   const machine = { ...own, environment: { ...own.environment, ...variables } };
-  const host = createRunHost(machine);
+  const hosts = new Map<string | undefined, RunHost>();
   let stopping = new AbortController();
   let outdating = new AbortController();
   let answer: Deferred<unknown> | undefined;
@@ -26,8 +26,12 @@ export function serveRuns({ onMessage: post, onCrash }: RunThreadListener, varia
   };
   const run = async (request: RunRequest): Promise<void> => {
     outdating = new AbortController();
+    const options = begin();
+    const host = hosts.get(request.context) ?? (await createHostFor(machine, request.context));
+    hosts.set(request.context, host);
     const result = await runProject(host, request, {
-      ...begin(),
+      ...options,
+      onWriting: () => post({ type: 'writing' }),
       outdated: outdating.signal,
       onEvent: (event) => post({ type: 'event', event }),
     });
@@ -49,7 +53,7 @@ export function serveRuns({ onMessage: post, onCrash }: RunThreadListener, varia
 
   return {
     send(message) {
-      if (message.type === 'run') void run(message.request);
+      if (message.type === 'run') run(message.request).catch(onCrash);
       else if (message.type === 'trial') runTrial(message.request).catch(onCrash);
       else if (message.type === 'answer') answer?.resolve(message.value);
       else if (message.type === 'outdate') outdating.abort();
@@ -57,7 +61,7 @@ export function serveRuns({ onMessage: post, onCrash }: RunThreadListener, varia
     },
     terminate() {
       cancel();
-      host.dispose();
+      for (const host of hosts.values()) host.dispose();
     },
   };
 }

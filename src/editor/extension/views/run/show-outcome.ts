@@ -6,22 +6,24 @@ import type { SourcePlace } from '../../../../formats/index.ts';
 import {
   type AppAddress,
   type AppliedObject,
+  isRunSuccess,
   isSameObject,
   type RunOutcome,
   type RunRequest,
   type RunResult,
+  type RunSuccess,
 } from '../../../../formats/messages/index.ts';
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
 import { describeForward } from '../../../../project/run/index.ts';
 import { mayServePages } from '../../../../why/index.ts';
-import type { LabSession } from '../../cluster/connection/session.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { shownPath } from '../../editing/targets/target-names.ts';
 import { columnForText } from '../../ui/editor-column.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { hideErrorToasts, showError, showInformation } from '../../ui/notifications.ts';
 import type { RunTerminal } from '../terminal/run-terminal.ts';
-import { type LabRunTools, sayOtherCluster } from './run-tools.ts';
+import { connectTo, type LabRunTools, sayOtherCluster } from './run-tools.ts';
 
 /** Where an outcome is shown, and how loudly. */
 export interface OutcomeView {
@@ -46,37 +48,45 @@ const lineCharactersMax = 10_000;
 /** Prints the outcome, and offers what the user may want next. */
 export async function showOutcome({ outcome, workloads }: RunResult, view: OutcomeView): Promise<void> {
   if (outcome.type === 'cancelled') view.terminal.print(t('Stopped. The remaining steps were not run.'));
-  else if (outcome.type === 'ready') showReady(outcome, workloads, view);
+  else if (outcome.type === 'outgrown') moveToRealCluster(view);
+  else if (isRunSuccess(outcome)) showReady(outcome, workloads, view);
   else await showFailure(outcome, workloads, view);
 }
 
+/** It does not wait, because that run begins only when this one has ended. */
+function moveToRealCluster({ tools, request: { root, start } }: OutcomeView): void {
+  void tools.report(async () => execute('drydock.runOnRealCluster', fileUri(start ?? root)));
+}
+
 function showReady(
-  { hasChanged, addresses, warnings = [] }: Extract<RunOutcome, { type: 'ready' }>,
+  { type, hasChanged, addresses, warnings = [] }: RunSuccess,
   workloads: readonly AppliedObject[],
-  { tools, request, terminal, isManual, offersRunOnSave }: OutcomeView,
+  view: OutcomeView,
 ): void {
-  const { root, start } = request;
+  const { tools, request, terminal, isManual, offersRunOnSave } = view;
+  const { root, start, context } = request;
   const name = path.basename(root);
-  const ready = hasChanged ? t('{0} is ready.', name) : t('Nothing has changed, and {0} is ready.', name);
+  const verdict = type === 'ready' ? t('{0} is ready.', name) : t('All is applied, but not all was seen to work.');
+  const ready = hasChanged || type !== 'ready' ? verdict : t('Nothing has changed, and {0} is ready.', name);
   const pages = addresses.filter(({ url, port }) => url?.startsWith('http') ?? mayServePages(port ?? 0));
-  terminal.print(t('{0} is ready.', name));
+  terminal.print(verdict);
   for (const address of addresses) terminal.print(`  ${sayAddress(address, addresses)}`);
   const limits = warnings.map((warning) => say(warning, t));
   for (const line of limits) terminal.print(line);
   hideErrorToasts();
-  const otherCluster = sayOtherCluster(tools);
-  const showsOwnLab = otherCluster === undefined && !tools.lessonMode.isOn;
-  if (showsOwnLab && hasChanged) tools.graph.closeAnswer();
+  const otherCluster = sayOtherCluster(tools, context);
+  const showsItsCluster = otherCluster === undefined && !tools.lessonMode.isOn;
+  if (showsItsCluster && hasChanged) tools.graph.closeAnswer();
   if (!isManual) return;
 
-  if (showsOwnLab) tools.graph.showNamespaces(workloads.map(({ namespace }) => namespace));
+  if (showsItsCluster) tools.graph.showNamespaces(workloads.map(({ namespace }) => namespace));
   const url = pages.find((page) => page.url !== undefined)?.url;
   const limit = shortText(limits.join(' '), reasonCharactersMax);
   notify(tools, showInformation, [ready, url, limit, otherCluster].filter(Boolean).join(' '), [
-    ...(pages.length > 0 ? [[t('Open in Browser'), () => openInBrowser(tools, pages)] as const] : []),
-    ...logsButton(tools, workloads),
+    ...(pages.length > 0 ? [[t('Open in Browser'), () => openInBrowser(view, pages)] as const] : []),
+    ...logsButton(view, workloads),
     ...(offersRunOnSave
-      ? [[t('Run on Save'), () => execute('drydock.runOnSave', start && fileUri(start))] as const]
+      ? [[t('Run on Save'), () => execute('drydock.runOnSave', start && fileUri(start), context)] as const]
       : []),
   ]);
 }
@@ -98,9 +108,9 @@ async function showFailure(failure: Failure, workloads: readonly AppliedObject[]
   const buttons: Buttons = [
     ...(failure.type === 'not-ready'
       ? [
-          [t('Why?'), () => explain(tools, failure.object)] as const,
+          [t('Why?'), () => explain(view, failure.object)] as const,
           ...logsButton(
-            tools,
+            view,
             workloads.some((each) => isSameObject(each, failure.object)) ? [failure.object] : workloads,
           ),
         ]
@@ -137,34 +147,35 @@ export async function openPlace(place: SourcePlace): Promise<void> {
   await shown.then(undefined, () => undefined); // it may be the missing file
 }
 
-async function openInBrowser({ cluster, forwards, objects }: LabRunTools, pages: readonly AppAddress[]): Promise<void> {
+async function openInBrowser({ tools, request }: OutcomeView, pages: readonly AppAddress[]): Promise<void> {
+  const { forwards, objects } = tools;
   const page = await pickOne(pages, t('Open in Browser'), ({ object, url, port }) => ({
     label: url ?? (port === undefined ? object.name : `${object.name}:${port}`),
     description: `${nameOf(object)} · ${object.namespace}`,
   }));
   if (page === undefined) return;
-  const session = await cluster.own.start();
+  const session = await connectTo(tools, request.context);
   if (page.url === undefined) await objects.openInBrowser(session, refOf(session, page.object));
   else await forwards.openInBrowser(page.url.replace(/^http:\/\//, ''));
 }
 
-function logsButton({ cluster, objects }: LabRunTools, workloads: readonly AppliedObject[]): Buttons {
+function logsButton({ tools, request }: OutcomeView, workloads: readonly AppliedObject[]): Buttons {
   const showLogs = async (): Promise<void> => {
     const workload = await pickOne(workloads, t('Logs'), ({ kind, name, namespace }) => ({
       label: name,
       description: `${kind} · ${namespace}`,
     }));
     if (workload === undefined) return;
-    const session = await cluster.own.start();
-    await objects.logs(session, refOf(session, workload));
+    const session = await connectTo(tools, request.context);
+    await tools.objects.logs(session, refOf(session, workload));
   };
   return workloads.length === 0 ? [] : [[t('Logs'), showLogs]];
 }
 
 /** The card is in the graph, which shows the chosen cluster. */
-async function explain(tools: LabRunTools, object: AppliedObject): Promise<void> {
-  if (sayOtherCluster(tools) !== undefined) await execute('drydock.chooseLab');
-  await tools.graph.explain({ type: 'object', ref: refOf(await tools.cluster.own.start(), object) });
+async function explain({ tools, request: { context } }: OutcomeView, object: AppliedObject): Promise<void> {
+  if (context === undefined && sayOtherCluster(tools, context) !== undefined) await execute('drydock.chooseLab');
+  await tools.graph.explain({ type: 'object', ref: refOf(await connectTo(tools, context), object) });
 }
 
 /** Asks only if there are several. */
@@ -179,7 +190,7 @@ async function pickOne<T>(
 }
 
 /** Discovery lists Kubernetes' own groups first. */
-function refOf({ discovery }: LabSession, { kind, name, namespace }: AppliedObject): ObjectRef {
+function refOf({ discovery }: ClusterSession, { kind, name, namespace }: AppliedObject): ObjectRef {
   const resource = discovery.resources.find((each) => each.kind === kind);
   const apiVersion = [resource?.group, resource?.version].filter(Boolean).join('/');
   return { apiVersion, kind, name, ...(namespace !== '' && { namespace }) };

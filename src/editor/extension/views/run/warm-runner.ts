@@ -32,7 +32,10 @@ interface Job<Request, Event> {
 }
 
 /** One run, and who follows it. */
-export type RunJob = Job<RunRequest, RunEvent>;
+export interface RunJob extends Job<RunRequest, RunEvent> {
+  /** Called before the first write. */
+  readonly onWriting?: (() => void) | undefined;
+}
 
 type StartThread = (variables: Variables, listener: RunThreadListener) => RunThread;
 
@@ -68,6 +71,7 @@ export class WarmRunner implements Disposable {
     const ended = createDeferred<RunResult | undefined>();
     const result = await this.serve(job, { type: 'run', request: job.request }, ended, (message) => {
       if (message.type === 'event') job.onEvent(message.event);
+      else if (message.type === 'writing') job.onWriting?.();
       else if (message.type === 'done') ended.resolve(message.result);
     });
     return result ?? resultOf({ type: 'cancelled' });

@@ -76,6 +76,7 @@ export function terminalShell(options: TerminalShellOptions): TerminalShell {
     [pathName]: `${bin}${windows ? ';' : ':'}${inherited[pathName] ?? ''}`,
     KUBECONFIG: options.kubeconfig,
     DRYDOCK_KUBECONFIG: options.kubeconfig,
+    DRYDOCK_USER_KUBECONFIG: inherited['DRYDOCK_USER_KUBECONFIG'] ?? inherited['KUBECONFIG'] ?? '',
     DRYDOCK_BIN: bin,
     DRYDOCK_PROGRAMS: options.programs,
     DRYDOCK_NODE: options.node,

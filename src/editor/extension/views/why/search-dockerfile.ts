@@ -6,7 +6,7 @@ import { listProjectFiles } from '../../../../project/index.ts';
 import { createNodeFiles } from '../../../../tools/shared/index.ts';
 import type { ImageDockerfile, Reason } from '../../../../why/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
-import { isIn } from '../../cluster/other-cluster/contexts.ts';
+import { isIn } from '../../../../project/clusters/computer/index.ts';
 import { isOfLesson, lessonFolderOf } from '../../editing/documents/file-namespace.ts';
 import type { LanguageService } from '../../editing/language/language-service.ts';
 import { readAppliedSources } from '../../editing/manifests/record-applied-files.ts';

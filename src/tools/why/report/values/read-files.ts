@@ -1,4 +1,5 @@
 // Reads the formats that have one statement after another: Dockerfiles, nginx's directives, and lines of settings.
+import { toolOfFile } from '../../../../formats/index.ts';
 import { findHereDocument } from '../../../../formats/shell/index.ts';
 import { isPlainName } from './known-names.ts';
 import { readingOfSetting, saysSecret } from './read-value.ts';
@@ -13,7 +14,7 @@ export const configuresNginx = (text: string): boolean => nginxBlock.test(text);
 /** How a file is read, in a folder or in a ConfigMap. Without a known format, it is free text. */
 export function readingOfFile(name: string, text: string): Reading {
   if (/^(?:Docker|Container)file\b/.test(name)) return 'dockerfile';
-  if (/^(?:docker-)?compose[\w.-]*\.ya?ml$/.test(name)) return 'compose';
+  if (toolOfFile(name, () => '') === 'compose') return 'compose';
   if (/\.(?:ya?ml|json)$/.test(name)) return 'data';
   if (/\.sh$/.test(name)) return 'script';
   if (name === '.dockerignore') return 'lines';

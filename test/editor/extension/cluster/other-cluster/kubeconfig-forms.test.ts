@@ -5,7 +5,7 @@ import {
   parseCredentials,
   readKubeconfigText,
 } from '../../../../../src/editor/extension/cluster/connection/kubeconfig.ts';
-import { readUserKubeconfig } from '../../../../../src/editor/extension/cluster/other-cluster/contexts.ts';
+import { readUserKubeconfig } from '../../../../../src/project/clusters/computer/contexts.ts';
 import { createLogin } from '../../../../../src/editor/extension/cluster/other-cluster/login.ts';
 import { toYaml } from '../../../../../src/formats/index.ts';
 import { inCp949, savedForms } from '../../saved-forms.ts';

@@ -12,7 +12,7 @@ import {
   issueServerCertificate,
 } from '../../../../../src/control-plane/apiserver/http/crypto/certificates.ts';
 import { transportOver } from '../../../../../src/editor/extension/cluster/connection/https-transport.ts';
-import { readUserKubeconfig } from '../../../../../src/editor/extension/cluster/other-cluster/contexts.ts';
+import { readUserKubeconfig } from '../../../../../src/project/clusters/computer/contexts.ts';
 import { createLoginClient } from '../../../../../src/editor/extension/cluster/other-cluster/login-client.ts';
 import { createLogin, type LoginOptions } from '../../../../../src/editor/extension/cluster/other-cluster/login.ts';
 import { createRealWorld } from '../../../../../src/platform/real/index.ts';

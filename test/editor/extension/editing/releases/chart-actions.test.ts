@@ -422,7 +422,7 @@ spec:
     };
     const prepared = await runJob(place, 'prepareRelease', source, []);
     await run('helm uninstall web --keep-history');
-    await expect(runJob(place, 'writeRelease', (prepared as any).draft, false)).rejects.toThrow('Nothing was written');
+    await expect(runJob(place, 'writeRelease', (prepared as any).draft, {})).rejects.toThrow('Nothing was written');
     expect([await apply(), await history()]).toEqual(['Release web installed', ['superseded', 'deployed']]);
   });
 
@@ -440,7 +440,7 @@ spec:
     const { folder, namespace = '' } = source;
     const place = { files: createNodeFiles(folder), transport: lab.transport, namespace, signal: stop.signal };
     const prepared = await runJob(place, 'prepareRelease', source, []);
-    const writing = runJob(place, 'writeRelease', (prepared as any).draft, false);
+    const writing = runJob(place, 'writeRelease', (prepared as any).draft, {});
     await expect.poll(() => live('Pod', 'wait')).toBeDefined();
     write('templates/hook.yaml', '');
     const { told } = await act(applyChart, []);

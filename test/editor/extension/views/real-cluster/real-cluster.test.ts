@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Emitter } from '../../../../../src/base/index.ts';
 import { realClusterLink } from '../../../../../src/editor/extension/views/real-cluster/image-lenses.ts';
-import { findLocalClusters } from '../../../../../src/editor/extension/views/real-cluster/local-clusters.ts';
+import { findLocalClusters } from '../../../../../src/project/clusters/computer/local-clusters.ts';
 import { setupGuide } from '../../../../../src/editor/extension/views/real-cluster/setup-guide.ts';
 import { tellOfLabTerminal } from '../../../../../src/editor/extension/views/status-bar/cluster-notices.ts';
 import { startLabServer } from '../../cluster/other-cluster/lab-server.ts';

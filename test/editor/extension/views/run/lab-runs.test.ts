@@ -78,11 +78,11 @@ function openWindow() {
   const tools = {
     context: { extensionPath: '', workspaceState: { get: () => [{ cluster: 'lab/', folder: root, source: dev }] } },
     cluster: { own, exerciseId: undefined, folderOf: (id?: string) => id ?? '/own' },
-    chosen: { other: undefined as object | undefined },
+    chosen: { other: undefined as object | undefined, choose: vi.fn(async () => newSession()) },
     lessonMode: { isOn: false, onDidChange: changes.event },
     objects: { logs: vi.fn(), openInBrowser: vi.fn() },
     forwards: { openInBrowser: vi.fn() },
-    graph: { showNamespaces: vi.fn(), explain: vi.fn(), closeAnswer: vi.fn() },
+    graph: { show: vi.fn(), showNamespaces: vi.fn(), explain: vi.fn(), closeAnswer: vi.fn() },
     report: (run: () => unknown) => run(),
     complain: (error: unknown) => expect.unreachable(String(error)),
   };
@@ -370,7 +370,9 @@ describe('Run on Save', () => {
     await save('README.md', 'api-docs/a.md');
     expect(window.requests()).toEqual([]);
     await save('api/new/file.js');
-    expect(window.requests()).toEqual([{ root, start: at('api/Dockerfile'), targets: [dev], isRepeat: true }]);
+    expect(window.requests()).toEqual([
+      { root, start: at('api/Dockerfile'), targets: [dev], isRepeat: true, isAfterSave: true },
+    ]);
     expect(shown.status?.text).toBe('$(sync~spin) Run on Save: running');
     await window.end(ready);
     expect(shown).toMatchObject({
@@ -501,5 +503,40 @@ describe('Run on Save', () => {
     await window.end(ready);
     await save('api/server.js');
     expect([shown.status, window.requests().length]).toEqual([undefined, 1]);
+  });
+});
+
+describe('Run on a Real Cluster', () => {
+  beforeEach(() => {
+    vi.stubEnv('KUBECONFIG', path.resolve('/no-such-home/config'));
+    vi.stubEnv('DOCKER_HOST', 'tcp://builder:2376');
+    onTestFinished(() => void vi.unstubAllEnvs());
+  });
+
+  async function beginOnKind(window: ReturnType<typeof openWindow>): Promise<void> {
+    void window.runs.run(Uri.file(at('api/Dockerfile')), { context: 'kind-study' });
+    await vi.waitFor(() => expect(window.requests()).toHaveLength(1));
+  }
+
+  it('needs no lab, and shows the cluster from the first write on', async () => {
+    const window = openWindow();
+    await beginOnKind(window);
+    expect(window.requests()).toMatchObject([{ context: 'kind-study', isAfterSave: false }]);
+    expect([window.own.state, window.chosen.choose.mock.calls]).toEqual(['stopped', []]);
+    await window.say({ type: 'writing' });
+    expect(window.chosen.choose.mock.calls).toEqual([[{ context: 'kind-study' }]]);
+    expect(window.graph.show).toHaveBeenCalled();
+  });
+
+  it('names the cluster and the Docker in the status bar, and a save runs there', async () => {
+    const window = openWindow();
+    await beginOnKind(window);
+    await window.end(ready);
+    void window.runs.runOnSave(Uri.file(at('api/Dockerfile')), 'kind-study');
+    await vi.waitFor(() => expect(window.requests()).toHaveLength(2));
+    await window.end(ready);
+    expect(shown.status?.text).toMatch(/Run on Save · kind-study · builder:2376$/);
+    await save('api/server.js');
+    await vi.waitFor(() => expect(window.requests()[2]).toMatchObject({ context: 'kind-study', isAfterSave: true }));
   });
 });

@@ -35,8 +35,8 @@ it('cancels a run at its open question, and the same thread then asks once and r
 
   expect([cancelled, first, second].map(({ outcome }) => outcome)).toEqual([
     { type: 'cancelled' },
-    { type: 'ready', hasChanged: true, addresses: [], warnings: [] },
-    { type: 'ready', hasChanged: false, addresses: [], warnings: [] },
+    { type: 'applied', hasChanged: true, addresses: [], warnings: [expect.anything()] },
+    { type: 'applied', hasChanged: false, addresses: [], warnings: [expect.anything()] },
   ]);
   expect(threadCount).toBe(1);
 });

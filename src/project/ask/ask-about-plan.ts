@@ -1,30 +1,28 @@
 import { type Message, message } from '../../base/index.ts';
-import type { RunChoice, RunQuestion } from '../../formats/messages/index.ts';
+import type { RunChoice } from '../../formats/messages/index.ts';
 import {
-  concernOfAddOn,
-  concernOfConflicts,
-  concernOfDuplicates,
-  concernOfNamespaces,
-  concernOfOutages,
   describeDeleteLosses,
   describeRecreation,
   describeRemedies,
+  listConcerns,
   type PlanConcern,
   refusalHeadline,
   type Step,
   titleOfRef,
 } from '../apply/index.ts';
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
+import type { RunItem } from '../plan/run-items.ts';
 import { nameOfPath } from '../files/paths.ts';
 import type { ProjectFiles } from '../files/project-files.ts';
 import type { PreparedRelease } from '../release/prepare-release.ts';
 import { concernsOfRelease, listObjects } from '../release/release-concerns.ts';
-import { cancelRun, describeError, type Run } from '../run/run.ts';
-import type { RunPlan } from './plan-run.ts';
-import { placeOfItem } from './refusals.ts';
+import { askChoice, describeError, failRun, joinLines, type Run } from '../run/run.ts';
+import { missingNamespacesOf, type RunPlan } from '../plan/plan-run.ts';
+import { placeOfItem } from '../plan/refusals.ts';
 import type { Part } from '../render/part.ts';
 import { forgetValues } from '../render/render-parts.ts';
-import { concernOfOtherProjects, concernOfOtherRelease } from './takeovers.ts';
-import { takesBack } from './taken-back.ts';
+import { concernOfAdoption, concernOfOtherProjects, concernOfOtherRelease } from '../plan/takeovers.ts';
+import { takesBack } from '../plan/taken-back.ts';
 
 /** Asks one question, and resolves with the flag of the answer. */
 type Ask = (text: Message, details: readonly Message[], ...choices: readonly RunChoice[]) => Promise<string>;
@@ -38,10 +36,8 @@ type AskAboutPlan = (makePlan: MakePlan, parts: readonly Part[]) => Promise<RunP
 export function createQuestioner(run: Run, project: ProjectFiles): AskAboutPlan {
   const answers = new Map<string, string>();
   const ask: Ask = async (text, details, ...choices) => {
-    const question: RunQuestion = { type: 'choice', text, details, choices };
-    const key = JSON.stringify(question);
-    run.signal.throwIfAborted();
-    const flag = answers.get(key) ?? choices[Number(await run.ask(question))]?.flag ?? cancelRun();
+    const key = JSON.stringify([text, details, choices]);
+    const flag = answers.get(key) ?? (await askChoice(run, text, details, choices)).flag;
     answers.set(key, flag);
     return flag;
   };
@@ -66,11 +62,15 @@ export function createQuestioner(run: Run, project: ProjectFiles): AskAboutPlan 
       );
     }
 
-    await confirm(ask, await concernOfOtherProjects(run, project, plan), '--yes');
-    await askAboutObjects(ask, plan);
+    if (run.cluster.isShared) await confirm(ask, await concernOfAdoption(run, project, plan), '--take-ownership');
+    else await confirm(ask, await concernOfOtherProjects(run, project, plan), '--yes');
+    await askAboutRefusals(ask, plan);
+    const concerns = await concernsOf(plan);
+    for (const concern of concerns) if (!concern.isHarmless) await confirm(ask, concern, concern.flag);
     for (const [{ source }, prepared] of releases) await askAboutRelease(run, ask, prepared, agreed.includes(source));
+    await askAboutRecreatedData(run, ask, plan);
     const offered = await askAboutLeftovers(run, ask, plan);
-    await askAboutMissing(ask, plan);
+    for (const concern of concerns) if (concern.isHarmless) await confirm(ask, concern, concern.flag);
     return { ...plan, leftovers: { ...plan.leftovers, offered } };
   };
   return askAbout;
@@ -82,22 +82,30 @@ async function confirm(ask: Ask, concern: PlanConcern | undefined, flag: string)
   if (concern !== undefined) await ask(concern.headline, concern.lines, { title: concern.button, flag });
 }
 
-async function askAboutObjects(ask: Ask, { apply, duplicates, items }: RunPlan): Promise<void> {
+async function askAboutRefusals(ask: Ask, { apply, items }: RunPlan): Promise<void> {
   const refused = apply.steps.filter((step) => step.type === 'refused');
   const remedies = describeRemedies(apply, nameOf);
-  if (refused[0] !== undefined && remedies !== undefined) {
-    const headline = refusalHeadline(nameOf(refused[0]), refused.length, items.length);
-    const reasons = refused.flatMap((step) => describeRecreation(step, nameOf(step)) ?? describeError(step.error));
-    await confirm(ask, { ...remedies, headline, lines: [...reasons, ...remedies.lines] }, '--force');
-  } else await confirm(ask, concernOfOutages(apply.outages), '--yes');
+  if (refused[0] === undefined || remedies === undefined) return;
+  const headline = refusalHeadline(nameOf(refused[0]), refused.length, items.length);
+  const reasons = refused.flatMap((step) => describeRecreation(step, nameOf(step)) ?? describeError(step.error));
+  await confirm(ask, { ...remedies, headline, lines: [...reasons, ...remedies.lines] }, '--force');
+}
 
-  const placed = duplicates.map(async (item) => {
-    const { file = item.part.source.folder, line = 1 } = (await placeOfItem(item)) ?? {};
-    return { name: titleOfRef(item.ref), place: message('{0}, line {1}', nameOfPath(file), line) };
+function concernsOf(plan: RunPlan): ReturnType<typeof listConcerns<RunItem>> {
+  const { apply } = plan;
+  const asked = {
+    ...apply,
+    steps: apply.steps.filter((step) => !takesBack(step)),
+    duplicates: apply.steps.filter(({ item }) => plan.duplicates.includes(item)),
+    newNamespaces: missingNamespacesOf(plan),
+  };
+  return listConcerns<RunItem>(asked, {
+    nameOf,
+    async placeOf({ item }) {
+      const { file = item.part.source.folder, line = 1 } = (await placeOfItem(item)) ?? {};
+      return message('{0}, line {1}', nameOfPath(file), line);
+    },
   });
-  await confirm(ask, concernOfDuplicates(await Promise.all(placed)), '--yes');
-  const steps = apply.steps.filter((step) => !takesBack(step));
-  await confirm(ask, concernOfConflicts({ ...apply, steps }, nameOf), '--force-conflicts');
 }
 
 /** Resolves with undefined if there is none. */
@@ -115,18 +123,39 @@ async function askAboutHiddenEdits(ask: Ask, prepared: PreparedRelease): Promise
   return ask(concern.headline, [...concern.lines, effect], upgrade, reset);
 }
 
-async function askAboutRelease(
-  { lab }: Run,
-  ask: Ask,
-  prepared: PreparedRelease,
-  hasAgreedValues: boolean,
-): Promise<void> {
-  const button = prepared.draft.base === undefined ? message('Install') : message('Upgrade');
+async function askAboutRelease(run: Run, ask: Ask, prepared: PreparedRelease, hasAgreedValues: boolean): Promise<void> {
+  const title = prepared.draft.base === undefined ? message('Install') : message('Upgrade');
   for (const { type, headline, lines } of concernsOfRelease(prepared, [])) {
     if (type === 'hidden' || type === 'namespace' || (type === 'values' && hasAgreedValues)) continue;
-    const losses = type === 'deleted' ? await describeDeleteLosses(lab, prepared.deleted) : [];
-    await confirm(ask, { headline, lines: [...lines, ...losses], button }, type === 'deleted' ? '--prune' : '--yes');
+    if (type === 'deleted') await confirmDeletion(run, ask, { headline, lines, button: title }, prepared.deleted);
+    else await ask(headline, lines, { title, flag: '--yes' });
   }
+}
+
+/** Helm deletes a hook before it creates it, and a recreated workload may own claims. */
+async function askAboutRecreatedData(run: Run, ask: Ask, { apply }: RunPlan): Promise<void> {
+  const refs = apply.steps.flatMap((step) => {
+    const isRecreated = step.item.deletesFirst || (step.type === 'refused' && step.remedy?.type === 'recreate');
+    return isRecreated && step.item.live !== undefined ? step.ref : [];
+  });
+  if (!run.cluster.isShared || (await describeDeleteLosses(run.cluster, refs)).length === 0) return;
+  const headline = message('This run deletes objects, and creates them again.');
+  await confirmDeletion(run, ask, { headline, lines: [], button: message('Delete and Recreate') }, refs);
+}
+
+/** For a deletion without which the run can't go on. */
+async function confirmDeletion(run: Run, ask: Ask, concern: PlanConcern, refs: readonly ObjectRef[]): Promise<void> {
+  const losses = await describeDeleteLosses(run.cluster, refs);
+  const needsPerson = run.cluster.isShared && losses.length > 0;
+  if (needsPerson && run.request.isAfterSave)
+    failRun(
+      joinLines(concern.headline, ...losses, message('A save deletes no data. To be asked, start the run yourself.')),
+    );
+  await ask(concern.headline, [...concern.lines, ...losses], {
+    title: concern.button,
+    flag: '--prune',
+    ...(needsPerson && { needsPerson }),
+  });
 }
 
 /** Resolves with the objects to delete. */
@@ -145,28 +174,21 @@ async function askAboutLeftovers(run: Run, ask: Ask, { leftovers }: RunPlan): Pr
   const names = offered.map((ref) =>
     message('{0}', ref.namespace === undefined ? titleOfRef(ref) : `${ref.kind} ${ref.namespace}/${ref.name}`),
   );
+  const losses = await describeDeleteLosses(run.cluster, offered);
+  const needsPerson = run.cluster.isShared && losses.length > 0;
+  if (needsPerson && run.request.isAfterSave) {
+    // They are not marked as kept, so that the user's next run asks.
+    run.onEvent({ type: 'note', text: message('No longer in the sources, and kept: {0}', listObjects(offered)) });
+    return [];
+  }
   const answer = await ask(
     message('Delete the objects that are no longer in the sources?'),
-    [...names, ...(await describeDeleteLosses(run.lab, offered))],
+    [...names, ...losses],
     // Enter takes the first one.
     { title: message('Keep'), flag: '--prune=false' },
-    { title: message('Delete'), flag: '--prune' },
+    { title: message('Delete'), flag: '--prune', ...(needsPerson && { needsPerson }) },
   );
   if (answer === '--prune') return offered;
   keep(offered, message('No longer in the sources, and kept: {0}', listObjects(offered)));
   return [];
-}
-
-async function askAboutMissing(ask: Ask, plan: RunPlan): Promise<void> {
-  for (const addOn of plan.apply.addOns) await confirm(ask, concernOfAddOn(addOn), '--yes');
-  await confirm(ask, concernOfNamespaces(missingNamespacesOf(plan)), '--create-namespace');
-}
-
-/** The namespaces that neither the lab nor a source has. A release needs its own for its revisions. */
-export function missingNamespacesOf({ apply, releases, items }: RunPlan): readonly string[] {
-  const isInSources = (name: string): boolean => items.some(({ ref }) => ref.kind === 'Namespace' && ref.name === name);
-  const ofReleases = [...releases.values()].flatMap(({ isNamespaceMissing, draft: { release } }) =>
-    isNamespaceMissing && !isInSources(release.namespace) ? release.namespace : [],
-  );
-  return [...new Set([...apply.newNamespaces, ...ofReleases])];
 }

@@ -1,13 +1,22 @@
-import { type JsonObject, placeholderPrefix } from '../../../../base/index.ts';
-import { isJsonObject, type KubernetesObject, type PodSpec, type Service } from '../../../../kubernetes/api/index.ts';
-import { mapFields } from '../../../../project/apply/send/index.ts';
-import { asNew } from '../../../../why/index.ts';
-import { labGroup } from '../connection/discovery.ts';
+import { type JsonObject, placeholderPrefix } from '../../../base/index.ts';
+import {
+  isJsonObject,
+  type KubernetesObject,
+  type PodSpec,
+  resourceRefs,
+  type Service,
+} from '../../../kubernetes/api/index.ts';
+import { mapFields } from './built-images.ts';
+import { asNew } from '../../../why/index.ts';
 
+const labGroup = resourceRefs.AccessReport.group;
 const serverMetadata = /^(uid|resourceVersion|generation|creationTimestamp|deletion\w+|managedFields|ownerReferences)$/;
 /** Annotations that tie an object to its history or its manager in the lab. */
 const bookkeeping =
   /^(kubectl\.kubernetes\.io\/last-applied|deployment\.kubernetes\.io\/|deprecated\.daemonset\.|meta\.helm\.sh\/|argocd\.argoproj\.io\/tracking-id)/;
+
+/** True for a kind that only the lab has. */
+export const isOfLabKind = ({ apiVersion }: JsonObject): boolean => String(apiVersion).startsWith(`${labGroup}/`);
 
 /**
  * A manifest without what holds only in the lab: its annotations, the identity that `kubectl get -o yaml` prints, and

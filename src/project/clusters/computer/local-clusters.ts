@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { isLabCluster } from '../../../../tools/shared/index.ts';
-import { readUserKubeconfig, type UserContext, type UserPlaces } from '../../cluster/other-cluster/contexts.ts';
+import { isLabCluster } from '../../../tools/shared/index.ts';
+import { readUserKubeconfig, type UserContext, type UserPlaces } from './contexts.ts';
 
 /** The names that each tool gives to its contexts and clusters. */
 const toolNames = [
@@ -39,7 +39,7 @@ const minikubeNetworks = /^192\.168\.(39|49|59)\.\d+$/;
 const colimaNetworks = /^192\.168\.(64|106)\.\d+$/;
 
 /** Reads only files: it resolves no name and contacts no server. Rejects if the kubeconfig is broken. */
-export async function findLocalClusters(places: UserPlaces, labServer: string | undefined): Promise<ClusterSearch> {
+export async function findLocalClusters(places: UserPlaces, labServer?: string): Promise<ClusterSearch> {
   const { contexts, files } = await readUserKubeconfig(places);
   const clusters: LocalCluster[] = [];
   const otherContexts: string[] = [];
@@ -50,6 +50,14 @@ export async function findLocalClusters(places: UserPlaces, labServer: string | 
     else clusters.push({ name, cluster, server, tool });
   }
   return { clusters, files, otherContexts };
+}
+
+/** What a cluster's own tool calls it, such as study for the context kind-study. */
+export function nameInTool({ tool, name, cluster }: LocalCluster): string {
+  const after = (prefix: string): string => (cluster.startsWith(prefix) ? cluster : name).slice(prefix.length);
+  if (tool === 'kind' || tool === 'k3d') return after(`${tool}-`);
+  if (tool === 'Colima') return cluster === 'colima' ? 'default' : after('colima-') || 'default';
+  return cluster;
 }
 
 const parseServer = (server = ''): URL | undefined => (URL.canParse(server) ? new URL(server) : undefined);

@@ -1,6 +1,6 @@
 import { realpath } from 'node:fs/promises';
 import path from 'node:path';
-import { createNodeMachine, loadKubeconfig, type Machine } from '../../../../tools/shared/index.ts';
+import { createNodeMachine, loadKubeconfig, type Machine } from '../../../tools/shared/index.ts';
 
 /** Where the user's kubeconfig is looked for. Nothing in it comes from a workspace. */
 export interface UserPlaces extends Pick<Machine, 'environment' | 'homeFolder' | 'platform'> {
