@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { answerInput, openFile, systemKeys, webviewWith } from '../../scripts/browser.ts';
+import { answerInput, openFile, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { openTab } from '../support/site/open-tab.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
@@ -161,9 +161,13 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await page.locator('.explorer-folders-view .monaco-list-row[aria-label="api"]').click({ button: 'right' });
     await page.locator('.monaco-menu .action-item', { hasText: /Run in the Lab|실습 환경에서 실행/ }).hover();
     await page.keyboard.press('Enter'); // a menu ignores clicks in its first moments
-    await toast('golang').waitFor();
-    assert.equal(await page.locator('.notification-toast .codicon-error').count(), 1);
+    const question = page.locator('.monaco-dialog-box', { hasText: 'golang:1.24 (api/Dockerfile:1)' });
+    await question.getByRole('button', { name: t('Run the Rest') }).waitFor();
     await picture(`${place}-unknown-image`);
+    await page.keyboard.press('Escape');
+    await question.waitFor({ state: 'hidden' });
+    await terminal.shows(t('Stopped. The remaining steps were not run.'));
+    await runCommand(page, 'Terminal: Clear');
   });
   await step('Choose What to Run… changes where an image comes from', async () => {
     await lens(t('Choose What to Run…')).click();

@@ -1,5 +1,5 @@
 import { listOf } from '../../base/index.ts';
-import { oneOf, parseFields, parseFlag, parseOptionalText, parseText } from './parse.ts';
+import { oneOf, parseFields, parseFlag, parseOptionalText, parseText, ProtocolError } from './parse.ts';
 import type { ProjectSource } from './project-source.ts';
 
 /** A source, with the objects that were last applied from it. They may have been changed or deleted since. */
@@ -61,12 +61,11 @@ export function appliedSourceOf(all: readonly AppliedSource[], object: ObjectNam
 
 /** Throws ProtocolError. */
 export function parseAppliedSources(value: unknown): readonly AppliedSource[] {
-  return listOf(value)
-    .map(parseFields)
-    .map((fields) => ({
-      source: parseProjectSource(fields['source']),
-      objects: listOf(fields['objects']).map(parseAppliedObject),
-    }));
+  if (!Array.isArray(value)) throw new ProtocolError('The applied sources are not a list');
+  return value.map(parseFields).map((fields) => ({
+    source: parseProjectSource(fields['source']),
+    objects: listOf(fields['objects']).map(parseAppliedObject),
+  }));
 }
 
 /** Throws ProtocolError. */

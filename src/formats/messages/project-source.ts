@@ -28,6 +28,26 @@ export interface ChartSource extends AnySource {
   readonly values?: Readonly<Record<string, unknown>> | undefined;
 }
 
+/** Empty unless the source is a chart. */
+export const valuesFilesOf = (source: ProjectSource): readonly string[] =>
+  source.type === 'chart' ? source.valuesFiles : [];
+
+/** The files that a source names beside its folder: its manifests, or its values files. */
+export const listedFilesOf = (source: ProjectSource): readonly string[] =>
+  source.type === 'manifests' ? source.files : valuesFilesOf(source);
+
+/** A source as it may be stored. Supplied values may be secrets, and the release has them. */
+export const withoutValues = (source: ProjectSource): ProjectSource =>
+  source.type === 'chart' ? { ...source, values: undefined } : source;
+
+/** The same source with other paths. */
+export function withPaths(source: ProjectSource, convert: (path: string) => string): ProjectSource {
+  const folder = convert(source.folder);
+  const files = listedFilesOf(source).map((path) => convert(path));
+  if (source.type === 'kustomization') return { ...source, folder };
+  return source.type === 'chart' ? { ...source, folder, valuesFiles: files } : { ...source, folder, files };
+}
+
 /** The name of a chart's release, unless the user gives another one. */
 export const defaultReleaseName = (chartName: string): string => chartName.toLowerCase().replaceAll('_', '-');
 

@@ -4,6 +4,7 @@ import { chartAround, chartSources, sourcesOfFile, topCharts } from './find-sour
 import { isBase, isComponent, kustomizationsOf } from './kustomization-users.ts';
 import { commonFolder, isInFolder, isSamePath } from '../files/paths.ts';
 import { parseProjectFile, type ProjectFile, type ProjectFiles } from '../files/project-files.ts';
+import { isSameSource, placeOfSource } from '../sources/source-identity.ts';
 import { manifestSetsIn } from './manifest-sets.ts';
 import { appFolderOf, buildFolderOf, purposeOf } from './project-folders.ts';
 
@@ -88,25 +89,6 @@ export function sourcesUsing(listed: ProjectFiles, path: string): readonly Proje
   if (own?.type !== 'manifests') return chart === undefined ? [] : chartSources(listed, chart);
   const sets = manifestSetsIn(listed, appFolderOf(listed, own.folder), true);
   return sets.filter(({ files }) => files.includes(own.file));
-}
-
-/** True for the same kustomization, the same chart with the same values files, and sets that share a manifest. */
-export function isSameSource(one: ProjectSource, other: ProjectSource): boolean {
-  if (one.type === 'manifests' && other.type === 'manifests')
-    return one.files.some((file) => other.files.some((each) => isSamePath(each, file)));
-  const valuesOf = (source: ProjectSource): readonly string[] => (source.type === 'chart' ? source.valuesFiles : []);
-  return (
-    one.type === other.type &&
-    isSamePath(one.folder, other.folder) &&
-    isSamePath(valuesOf(one).join('\n'), valuesOf(other).join('\n'))
-  );
-}
-
-/** The path that tells a source from its neighbours: a values file, a lone manifest, or else its folder. */
-export function placeOfSource(source: ProjectSource): string {
-  if (source.type === 'chart') return source.valuesFiles.at(-1) ?? source.folder;
-  const [file, other] = source.type === 'manifests' ? source.files : [];
-  return file !== undefined && other === undefined ? file : source.folder;
 }
 
 /** What the names below a folder say about the purpose of a source. */

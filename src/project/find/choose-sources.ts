@@ -1,16 +1,21 @@
 import { jsonEqual, type Message, message, MessageError } from '../../base/index.ts';
-import type { ChartSource, GivenSources, ProjectSource, RunRequest } from '../../formats/messages/index.ts';
+import {
+  type ChartSource,
+  type GivenSources,
+  type ProjectSource,
+  type RunRequest,
+  valuesFilesOf,
+} from '../../formats/messages/index.ts';
 import { chartAround, chartSources } from './find-sources.ts';
 import { kustomizationsOf } from './kustomization-users.ts';
 import { isInFolder, isSamePath, nameOfPath, relativePath } from '../files/paths.ts';
 import { listProjectFiles, type ProjectFile, type ProjectFiles } from '../files/project-files.ts';
 import { renderSource } from '../sources/render-source.ts';
+import { includesSource, isSameSource, isVariantOf, placeOfSource } from '../sources/source-identity.ts';
 import {
   type Candidates,
   candidatesAround,
   candidatesWithoutWorkload,
-  isSameSource,
-  placeOfSource,
   purposeOfSource,
   setsBeside,
   sourcesUsing,
@@ -181,19 +186,14 @@ async function rememberNewFiles(choosing: Choosing, folder: string, sources: rea
 
 /** False if the user has started at a source that the answer lacks, such as another overlay. */
 function fitsStart({ started }: Candidates, remembered: readonly ProjectSource[]): boolean {
-  const covers = (known: ProjectSource, own: ProjectSource): boolean =>
-    known.type === 'chart' && own.type === 'chart'
-      ? isSamePath(known.folder, own.folder) && own.valuesFiles.every((file) => known.valuesFiles.includes(file))
-      : isSameSource(known, own);
-  return remembered.some((known) => started.length === 0 || started.some((own) => covers(known, own)));
+  return remembered.some((known) => started.length === 0 || started.some((own) => includesSource(known, own)));
 }
 
 /** A chart counts once, with its own values, and examples don't count. Production is never taken unasked. */
 function onlySource(listed: ProjectFiles, { folder, all }: Candidates): ProjectSource | undefined {
   const [only, other] = all.filter(
     (each) =>
-      purposeOfSource(listed, folder, each) !== 'example' &&
-      (all.length === 1 || each.type !== 'chart' || each.valuesFiles.length === 0),
+      purposeOfSource(listed, folder, each) !== 'example' && (all.length === 1 || valuesFilesOf(each).length === 0),
   );
   return only && other === undefined && purposeOfSource(listed, folder, only) === undefined ? only : undefined;
 }
@@ -217,7 +217,7 @@ async function askForSources(choosing: Choosing, known: Omit<Evidence, 'targets'
   const isStillLent = (source: ProjectSource): boolean =>
     namespace === undefined &&
     source.namespace === lent.namespace &&
-    lent.charts.some((chart) => source.type === 'chart' && isSamePath(chart.folder, source.folder));
+    lent.charts.some((chart) => isVariantOf(chart, source));
   const sources = await lendNamespace(choosing, mergeReleases(answer), isStillLent);
   await rememberSources(choosing, known.candidates.folder, sources);
   return sources;

@@ -1,7 +1,8 @@
-import type { ProjectSource } from '../../formats/messages/index.ts';
+import { type ProjectSource, valuesFilesOf } from '../../formats/messages/index.ts';
 import { isSamePath, nameOfPath, namesBelow } from '../files/paths.ts';
 import type { ProjectFiles } from '../files/project-files.ts';
-import { type Candidates, isSameSource, placeOfSource, purposeOfSource } from './candidates.ts';
+import { isSameSource, isVariantOf, ownPathsOf, placeOfSource } from '../sources/source-identity.ts';
+import { type Candidates, purposeOfSource } from './candidates.ts';
 import { appFolderOf, deploymentFolderOf } from './project-folders.ts';
 import { appNamespaceOf, type SourceFacts, unmetNeedsOf } from './source-facts.ts';
 
@@ -61,10 +62,7 @@ function preselect(listed: ProjectFiles, evidence: Evidence): readonly SourceFac
   const isLocal = ({ source }: SourceFacts): boolean =>
     namesBelow(listed.paths, folder, placeOfSource(source))?.some((name) => localName.test(name)) === true;
   const known = [among(remembered), among(targets), among(live)];
-  const guessed = [
-    usual.filter(isLocal),
-    usual.filter(({ source }) => source.type !== 'chart' || !source.valuesFiles[0]),
-  ];
+  const guessed = [usual.filter(isLocal), usual.filter(({ source }) => valuesFilesOf(source).length === 0)];
 
   const chosen: SourceFacts[] = [];
   const take = (offered: readonly SourceFacts[]): void => {
@@ -113,15 +111,13 @@ function isWholeApp(chosen: readonly SourceFacts[], parts: readonly SourceFacts[
 
 /** The candidate that stands for a source. A chart with values files that no candidate has takes its plain one. */
 function candidateFor(all: readonly ProjectSource[], source: ProjectSource): ProjectSource | undefined {
-  const isSameChart = (each: ProjectSource): boolean =>
-    each.type === 'chart' && source.type === 'chart' && isSamePath(each.folder, source.folder);
-  return all.find((each) => isSameSource(each, source)) ?? all.find(isSameChart);
+  return all.find((each) => isSameSource(each, source)) ?? all.find((each) => isVariantOf(each, source));
 }
 
 /** True for two ways to run the same thing: they share a file, a workload's name, or a workload's image. */
 function areAlternatives(one: SourceFacts, other: SourceFacts): boolean {
   const marksOf = ({ source, inputs, workloads, images }: SourceFacts): readonly string[] => [
-    ...[...(source.type === 'manifests' ? source.files : [source.folder]), ...inputs].map((path) => `path ${path}`),
+    ...[...ownPathsOf(source), ...inputs].map((path) => `path ${path}`),
     ...workloads.map(({ name }) => `workload ${name}`),
     ...images.map((image) => `image ${nameOfPath(image).replace(/[:@].*/, '')}`),
   ];

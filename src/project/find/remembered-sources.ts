@@ -1,22 +1,28 @@
 import { listOf } from '../../base/index.ts';
-import { parseProjectSource, type ProjectSource, ProtocolError } from '../../formats/messages/index.ts';
+import {
+  parseProjectSource,
+  type ProjectSource,
+  ProtocolError,
+  valuesFilesOf,
+  withoutValues,
+  withPaths,
+} from '../../formats/messages/index.ts';
 import type { Files } from '../../tools/shared/index.ts';
 import { isSamePath, relativePath } from '../files/paths.ts';
 import type { ProjectFiles } from '../files/project-files.ts';
 import type { RunMemory } from '../clusters/run-memory.ts';
-import { type Candidates, isSameSource, setsBeside } from './candidates.ts';
+import { isSameSource } from '../sources/source-identity.ts';
+import { type Candidates, setsBeside } from './candidates.ts';
 
 const topic = 'sources';
 
-/** Stores the answer for a folder. Supplied values may be secrets, and the release has them. */
+/** Stores the answer for a folder. */
 export function rememberSources(
   { files, memory }: { readonly files: Files; readonly memory: RunMemory },
   folder: string,
   sources: readonly ProjectSource[],
 ): Promise<void> {
-  const stored = sources
-    .map((source) => (source.type === 'chart' ? { ...source, values: undefined } : source))
-    .map((source) => withPaths(source, (path) => relativePath(files, folder, path)));
+  const stored = sources.map((source) => withPaths(withoutValues(source), (path) => relativePath(files, folder, path)));
   return memory.write(folder, topic, stored);
 }
 
@@ -53,13 +59,7 @@ export async function refreshSource(
     return today === undefined || other !== undefined ? undefined : { ...today, namespace: source.namespace };
   }
   const wanted = source.type === 'chart' ? 'chart' : 'kustomize';
-  const valuesFiles = source.type === 'chart' ? source.valuesFiles : [];
+  const valuesFiles = valuesFilesOf(source);
   const isThere = listed.files.some(({ type, folder }) => type === wanted && isSamePath(folder, source.folder));
   return isThere && (await existing(valuesFiles)).length === valuesFiles.length ? source : undefined;
-}
-
-function withPaths(source: ProjectSource, convert: (path: string) => string): ProjectSource {
-  const folder = convert(source.folder);
-  if (source.type === 'chart') return { ...source, folder, valuesFiles: source.valuesFiles.map(convert) };
-  return source.type === 'manifests' ? { ...source, folder, files: source.files.map(convert) } : { ...source, folder };
 }

@@ -3,7 +3,7 @@ import { type ImageDockerfile, type MissingImage, nameToBuild } from '../../why/
 import { containerImagesOf } from '../apply/send/index.ts';
 import { relativePath } from '../files/paths.ts';
 import type { ProjectFiles } from '../files/project-files.ts';
-import { placeOfSource } from '../find/candidates.ts';
+import { placeOfSource } from '../sources/source-identity.ts';
 import type { RecipeMachine } from './find-recipes.ts';
 import { guessPairs } from './guess-pairs.ts';
 import { scoreOf } from './match-names.ts';

@@ -1,6 +1,6 @@
 import { jsonEqual, valueAtField } from '../../base/index.ts';
 import { decodeTextFile } from '../../formats/index.ts';
-import type { ProjectSource } from '../../formats/messages/index.ts';
+import { type ProjectSource, valuesFilesOf } from '../../formats/messages/index.ts';
 import { isJsonObject, type JsonObject } from '../../kubernetes/api/index.ts';
 import { endOfList, type FieldChange, type FieldPath, inOrderOfManifest } from '../../why/index.ts';
 import { nodeChartHost, repeatableHost } from '../../tools/helm/index.ts';
@@ -183,9 +183,9 @@ export async function findOtherSources(
   ownInputs: readonly string[],
   texts: FileTexts,
 ): Promise<ProvenFix['otherSources']> {
-  const valuesOf = (source: ProjectSource): readonly string[] => (source.type === 'chart' ? source.valuesFiles : []);
   const isAlike = (a: ProjectSource, b: ProjectSource): boolean =>
-    isSamePath(a.folder, b.folder) && jsonEqual(valuesOf(a).map(comparablePath), valuesOf(b).map(comparablePath));
+    isSamePath(a.folder, b.folder) &&
+    jsonEqual(valuesFilesOf(a).map(comparablePath), valuesFilesOf(b).map(comparablePath));
   const withoutPaths = (source: ProjectSource): object => ({ ...source, folder: '', valuesFiles: [] });
   const running = applied.filter(
     (source) => !isAlike(source, own) || !jsonEqual(withoutPaths(source), withoutPaths(own)),
@@ -199,7 +199,7 @@ export async function findOtherSources(
   for (const source of others) {
     const before = await render(source, new Map());
     // A base of this source, or its chart without values files, is used only through it.
-    const isPartOfOwn = valuesOf(source).length === 0 && before?.inputs.every(isOwnInput);
+    const isPartOfOwn = valuesFilesOf(source).length === 0 && before?.inputs.every(isOwnInput);
     if (before === undefined || (isPartOfOwn && !running.includes(source))) continue;
     const after = await render(source, texts);
     const objects = after && changedObjects(before.objects, after.objects);

@@ -17,12 +17,11 @@ import {
 import { unlessGone } from '../../kubernetes/client/index.ts';
 import { hashSuffix } from '../../why/index.ts';
 import { type Mapping, preferredVersions, wasApplied, isAsRecorded, recordOf } from '../../tools/kubectl/index.ts';
-import { mountedSource } from '../../tools/shared/index.ts';
 import { readUnseen } from '../apply/send/index.ts';
-import { isSameFile, isSamePath } from '../files/paths.ts';
 import { releaseOwning } from '../release/ownership.ts';
 import type { Run } from '../run/run.ts';
 import type { Part } from '../render/part.ts';
+import { isEarlierForm } from '../sources/source-identity.ts';
 import type { ItemSetting, RunItem } from './run-items.ts';
 
 /** What has left the sources. Helm looks after the objects of a release. */
@@ -56,7 +55,7 @@ export async function findLeftovers(
   const left: AppliedObject[] = [];
   for (const { source, objects } of records) {
     const missing = objects.filter((object) => !items.some(({ ref }) => isRecordOf(object, ref)) && !isSkipped(object));
-    if (missing.length > 0 && (await isEarlierForm(run, source, parts))) left.push(...missing);
+    if (missing.length > 0 && (await isOfRun(run, source, parts))) left.push(...missing);
   }
 
   const superseded = left.filter((object) => items.some(({ ref }) => isSuccessor(ref, object)));
@@ -93,26 +92,10 @@ export async function findApplied({ cluster }: Run, record: AppliedObject): Prom
     : undefined;
 }
 
-/** True if a recorded source is one of this run. Another overlay, namespace or file is another project. */
-async function isEarlierForm({ host }: Run, recorded: ProjectSource, parts: readonly Part[]): Promise<boolean> {
-  const { files } = host.machine;
-  const old = recorded.type === 'chart' ? undefined : await mountedSource(files, recorded);
-  if (old === undefined) return false;
-
-  for (const { source } of parts) {
-    if (source.type !== old.type || source.namespace !== (old.namespace ?? 'default')) continue;
-    if (source.type !== 'manifests' || old.type !== 'manifests') {
-      if (await isSameFile(files, source.folder, old.folder)) return true;
-      continue;
-    }
-    const others = old.files.filter((file) => !source.files.some((own) => isSamePath(own, file)));
-    const areDeleted = (await Promise.all(others.map((file) => files.stat(file)))).every(
-      (facts) => facts === undefined,
-    );
-    if (areDeleted && (others.length < old.files.length || (await isSameFile(files, source.folder, old.folder))))
-      return true;
-  }
-  return false;
+/** True if a recorded source is one of this run. */
+async function isOfRun({ host }: Run, recorded: ProjectSource, parts: readonly Part[]): Promise<boolean> {
+  const matches = await Promise.all(parts.map(({ source }) => isEarlierForm(host.machine.files, recorded, source)));
+  return matches.includes(true);
 }
 
 function isSuccessor({ kind, name, namespace }: ObjectRef, old: AppliedObject): boolean {

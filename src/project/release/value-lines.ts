@@ -7,6 +7,7 @@ import {
   encodeText,
   fieldsOf,
   isSecretName,
+  jsonEqual,
   type Message,
   message,
   secretMask,
@@ -41,10 +42,16 @@ export function describeValues({ release, base, chart, listed }: Drafted): Value
   const secrets = [base, release].flatMap(secretsOf).join('\n');
   const show = (path: ValuePath, value: unknown): string => shownValue(path, value, secrets);
 
+  // A template may hash a value. So if a Secret changes, only what another object shows anyway is no secret.
+  const changesSecret = !jsonEqual(secretsOf(base), secretsOf(release));
+  const plain = changesSecret ? wordsOf([base, release].flatMap((each) => documentsOf(each, false)).join()) : '';
+  const showChanged = (path: ValuePath, value: unknown): string =>
+    changesSecret && isText(value) && !plain.includes(wordsOf(String(value))) ? secretMask : show(path, value);
+
   const changes = differencesOf(base.config ?? {}, config).map(({ path, before, after }) => {
-    if (before === undefined) return message('{0}: {1} is added', keyOf(path), show(path, after));
-    if (after === undefined) return message('{0}: {1} is removed', keyOf(path), show(path, before));
-    return message('{0}: {1} becomes {2}', keyOf(path), show(path, before), show(path, after));
+    if (before === undefined) return message('{0}: {1} is added', keyOf(path), showChanged(path, after));
+    if (after === undefined) return message('{0}: {1} is removed', keyOf(path), showChanged(path, before));
+    return message('{0}: {1} becomes {2}', keyOf(path), showChanged(path, before), showChanged(path, after));
   });
 
   const isSameChart = base.chart.metadata.name === chart.metadata.name;
@@ -98,18 +105,27 @@ export function hideSecretValues(release: Release, values: JsonObject, hide: (va
 
 function looksSecret(path: ValuePath, text: string, secrets: string): boolean {
   const line = `${path.at(-1)}: ${text}`;
-  const isInSecret = text.length > 3 && [text, encodeBase64(encodeText(text))].some((form) => secrets.includes(form));
+  // A short value is a part of many texts by chance.
+  const forms = text.length > 3 ? [text, encodeBase64(encodeText(text))] : [`\n${text}\n`];
+  const isInSecret = text !== '' && forms.some((form) => `${secrets}\n`.includes(form));
   return path.some(isSecretName) || isInSecret || maskSecrets(line) !== line;
 }
 
+const isText = (value: unknown): boolean => value !== '' && typeof value !== 'object' && typeof value !== 'boolean';
+
+const wordsOf = (text: string): string => ` ${text.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()} `;
+
+const documentsOf = (release: Release, areSecrets: boolean): readonly string[] =>
+  splitManifests(textOfRelease(release))
+    .map(({ text }) => text)
+    .filter((text) => /^kind: *["']?Secret\b/m.test(text) === areSecrets);
+
 /** The documents of a revision's Secrets, and their decoded data. A value may be only a part of that, as of a URL. */
 function secretsOf(release: Release): readonly string[] {
-  return splitManifests(textOfRelease(release))
-    .map(({ text }) => text)
-    .filter((text) => /^kind: *["']?Secret\b/m.test(text))
-    .flatMap((text) => {
-      const [secret] = readManifestDocuments(text, { allowsDamage: true, onLargeNumber: Number });
-      const data = Object.values(fieldsOf(secret, 'data'));
-      return [text, ...data.map((value) => decodeText(decodeBase64(String(value)) ?? new Uint8Array()))];
-    });
+  return documentsOf(release, true).flatMap((text) => {
+    const [secret] = readManifestDocuments(text, { allowsDamage: true, onLargeNumber: Number });
+    const data = Object.values(fieldsOf(secret, 'data'));
+    const written = Object.values(fieldsOf(secret, 'stringData')).map(String);
+    return [text, ...written, ...data.map((value) => decodeText(decodeBase64(String(value)) ?? new Uint8Array()))];
+  });
 }

@@ -1,5 +1,5 @@
 import { lazyLoad, message } from '../../base/index.ts';
-import type { ChartSource, ProjectSource } from '../../formats/messages/index.ts';
+import { type ChartSource, listedFilesOf, type ProjectSource } from '../../formats/messages/index.ts';
 import {
   type JsonObject,
   type KubernetesList,
@@ -16,6 +16,7 @@ import { sourceOfDraft } from '../release/prepare-release.ts';
 import type { ValuePath } from '../release/supplied-values.ts';
 import { renderSource } from '../sources/render-source.ts';
 import type { RenderFailure } from '../sources/rendering.ts';
+import { ownPathsOf } from '../sources/source-identity.ts';
 import { askAboutStoredRelease } from '../ask/stored-release.ts';
 import { describeError, failRun, type Run } from '../run/run.ts';
 import { foreseenCluster } from './foreseen-cluster.ts';
@@ -40,7 +41,7 @@ export async function renderParts(run: Run, sources: readonly ProjectSource[]): 
     const known = current[index];
     const hasSameEarlier = known?.earlier.length === index && known.earlier.every((part, at) => part === parts[at]);
     const rendering =
-      known && (source.type !== 'chart' || hasSameEarlier) ? known : await render(run, source, [...parts]);
+      known && (known.part.chart === undefined || hasSameEarlier) ? known : await render(run, source, [...parts]);
     for (const path of rendering.reads.paths) run.inputs.add(path);
     renderings.set(JSON.stringify(source), rendering);
     parts.push(rendering.part);
@@ -69,12 +70,10 @@ export async function noteDeployed(run: Run, chart: ChartState, deployed: Releas
 }
 
 function pathsOf({ request }: Run, source: ProjectSource): readonly string[] {
-  if (source.type === 'manifests') {
-    // A new file may join them, unless the command line has named the file.
-    const isNamed = request.given?.paths.some(({ path }) => source.files.some((file) => isSamePath(file, path)));
-    return isNamed ? source.files : [source.folder, ...source.files];
-  }
-  return source.type === 'chart' ? [source.folder, ...source.valuesFiles] : [source.folder];
+  const own = ownPathsOf(source);
+  // A new file may join a set of manifests, unless the command line has named the file.
+  const isNamed = request.given?.paths.some(({ path }) => own.some((each) => isSamePath(each, path)));
+  return [...(isNamed ? own : [source.folder]), ...listedFilesOf(source)];
 }
 
 async function currentRendering(run: Run, source: Part['source']): Promise<KnownRendering | undefined> {

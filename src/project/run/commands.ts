@@ -7,6 +7,7 @@ import { mapFields, podTemplateOf } from '../apply/send/index.ts';
 import { relativePath } from '../files/paths.ts';
 import type { Part } from '../render/part.ts';
 import type { RunItem } from '../plan/run-items.ts';
+import { toolCommandOf } from '../sources/source-commands.ts';
 import type { Run } from './run.ts';
 
 /** A command line as its words. */
@@ -39,33 +40,19 @@ export function shownPath({ host, request }: Run, path: string): string {
 /** Applies a source. Undefined if kubectl has no one command for it, because it refuses `-n` beside other namespaces. */
 export function applyCommand(
   run: Run,
-  { source, objects }: Part,
+  { source, objects, chart }: Part,
   items: readonly RunItem[],
   flags: Command,
 ): Command | undefined {
   const shown = (path: string): string => shownPath(run, path);
-  if (source.type === 'chart') {
-    const values = source.valuesFiles.flatMap((file) => ['-f', shown(file)]);
-    return [
-      'helm',
-      'upgrade',
-      '--install',
-      source.release,
-      shown(source.folder),
-      ...namespaceFlag(source.namespace),
-      ...values,
-      ...flags,
-    ];
-  }
+  if (chart !== undefined) return [...toolCommandOf(source, shown, namespaceFlag(source.namespace)), ...flags];
 
   const namespaceOf = (object: JsonObject): string => textOf(fieldsOf(object, 'metadata')['namespace']);
   const needsFlag = items.some(({ ref, body }) => ref.namespace !== undefined && namespaceOf(body) === '');
   const flag = needsFlag ? namespaceFlag(source.namespace) : [];
   if (flag.length > 0 && objects.some((object) => !['', source.namespace].includes(namespaceOf(object))))
     return undefined;
-  const files =
-    source.type === 'manifests' ? source.files.flatMap((file) => ['-f', shown(file)]) : ['-k', shown(source.folder)];
-  return ['kubectl', 'apply', ...files, ...flag];
+  return toolCommandOf(source, shown, flag);
 }
 
 /** The containers of an item that run builds, by the name of their list. */

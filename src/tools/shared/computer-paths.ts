@@ -1,4 +1,4 @@
-import type { ProjectSource } from '../../formats/messages/index.ts';
+import { listedFilesOf, type ProjectSource, withPaths } from '../../formats/messages/index.ts';
 import type { Files, Machine } from './machine.ts';
 
 /** The path that the user's computer has for a tool's path. Undefined if it has none, as in a container. */
@@ -11,11 +11,9 @@ export async function computerPathOf({ files, isContainer }: Machine, path: stri
 export async function mountedSource(files: Files, source: ProjectSource): Promise<ProjectSource | undefined> {
   const { mountedPath } = files;
   if (mountedPath === undefined) return source;
-  const listed = source.type === 'chart' ? source.valuesFiles : source.type === 'manifests' ? source.files : [];
-  const found = await Promise.all([source.folder, ...listed].map(mountedPath));
-  const [folder, ...paths] = found.filter((path) => path !== undefined);
-  if (folder === undefined || paths.length < listed.length) return undefined;
-
-  if (source.type === 'kustomization') return { ...source, folder };
-  return source.type === 'chart' ? { ...source, folder, valuesFiles: paths } : { ...source, folder, files: paths };
+  const paths = [source.folder, ...listedFilesOf(source)];
+  const mounted = await Promise.all(paths.map(mountedPath));
+  if (mounted.includes(undefined)) return undefined;
+  const byPath = new Map(paths.map((path, at) => [path, mounted[at]]));
+  return withPaths(source, (path) => byPath.get(path) ?? path);
 }

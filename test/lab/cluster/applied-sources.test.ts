@@ -70,14 +70,14 @@ it('keeps the sources over a restart, but no text and no value of --set', async 
   ]);
 });
 
-it('names a damaged file, and keeps a copy', async () => {
+it.each(['[{"sou', '{}'])('names a damaged file, and keeps a copy: %s', async (text) => {
   const { disk, clock } = createSimulatedWorld(1);
   const wait = <T>(work: Promise<T>) => passUntil(clock, work, 60_000);
-  await wait(disk.writeAtomic('applied-sources.json', encodeText('[{"sou')));
+  await wait(disk.writeAtomic('applied-sources.json', encodeText(text)));
   const logged: string[] = [];
   expect((await wait(AppliedSources.open(disk, (line) => logged.push(line)))).list()).toEqual([]);
   expect(logged).toEqual([
     expect.stringMatching(/^applied-sources\.json is damaged, .* applied-sources\.json\.damaged-1$/),
   ]);
-  expect(await wait(disk.read('applied-sources.json.damaged-1'))).toEqual(encodeText('[{"sou'));
+  expect(await wait(disk.read('applied-sources.json.damaged-1'))).toEqual(encodeText(text));
 });

@@ -125,7 +125,7 @@ describe('the user’s Docker', needs(platform !== 'win32', '/bin/sh for its stu
     [
       'kind-study',
       '[ $1 != build ] || { echo Dockerfile:2 >&2; echo ERROR: no page >&2; exit 1; }',
-      /docker build failed \(1\)\. ERROR: no page.*Location: Dockerfile:2/s,
+      /ERROR: no page.*Location: Dockerfile:2/s,
     ],
     ['kind-study', '[ $1 != load ] || exit 1', /kind load failed \(1\)/],
     ['minikube', '[ "$2" = ls ] && echo docker.io/me/shop:latest', /me\/shop:\S+ did not reach minikube\./],

@@ -22,16 +22,19 @@ it.concurrent('writes all objects of a chart with a hook, which may have changed
   expect(mapsAmong((await run(['shop'])).writes)).toContain('PATCH configmaps/same');
 });
 
-it('does not show a changed value that is a part of a Secret’s encoded data', async () => {
-  const url = '{{ printf "postgres://app:%s@db" .Values.word | b64enc }}';
-  const secret = `apiVersion: v1\nkind: Secret\nmetadata: { name: db }\ndata: { url: ${url} }\n`;
-  const { command, write } = createProject('masked', {
-    ...chart('shop', secret),
-    'my.yaml': 'word: Mango01\nsize: big',
+it.concurrent.each([
+  ['as a part of an address', 'url', 'printf "postgres://app:%s@db" .Values.word', 'Mango01', 'Peach02'],
+  ['hashed', 'hashed', 'sha256sum .Values.word', 'Mango01', 'Peach02'],
+  ['as a short word that stands elsewhere too', 'short', '.Values.word', 'big', 'v1'],
+])('does not show a changed value that goes into a Secret %s', async (_, name, expression, before, after) => {
+  const secret = `apiVersion: v1\nkind: Secret\nmetadata: { name: db }\ndata: { a: {{ ${expression} | b64enc }} }\n`;
+  const { command, write } = createProject(`masked-${name}`, {
+    ...chart('shop', documents(secret, configMap('sizes', '{{ .Values.size }}'))),
+    'my.yaml': `word: ${before}\nsize: large`,
   });
-  await command('shop -n masked -f my.yaml');
-  write('my.yaml', 'word: Peach02\nsize: small');
-  const printed = await command('shop -n masked -f my.yaml --yes');
+  await command(`shop -n masked-${name} -f my.yaml`);
+  write('my.yaml', `word: ${after}\nsize: small`);
+  const printed = await command(`shop -n masked-${name} -f my.yaml --yes`);
   expect(printed).toContain('word: *** becomes ***');
-  expect(printed).toContain('size: "big" becomes "small"');
+  expect(printed).toContain('size: "large" becomes "small"');
 });

@@ -149,7 +149,11 @@ it.concurrent('does not replace a build whose Dockerfile is gone, unless --pull 
 it.concurrent('suggests another local port for each Service', async () => {
   const { command } = createProject('ports', {
     'k8s/all.yaml': documents(
-      ...['a', 'b', 'c'].map((name) => service(name).replace('80', name === 'a' ? '80' : '8080')),
+      deployment('a'),
+      service('a'),
+      ...['b', 'c'].map((name) =>
+        service(name).replace(`app: ${name}`, 'app: a').replace('80', '8080, targetPort: 80'),
+      ),
     ),
   });
   expect((await command('k8s -n ports')).match(/localhost:\d+/g)).toEqual(

@@ -28,11 +28,13 @@ export interface RealDocker {
 export class ProgramError extends MessageError {
   /** The end of its standard error. */
   readonly errors: string;
+  readonly lastLine: string;
 
   constructor(command: Command, exit: number | string, errors: string) {
     const lastLine = errors.trim().split('\n').at(-1) ?? '';
     super(message('{0} failed ({1}). {2}', command.slice(0, 2).join(' '), exit, lastLine));
     this.errors = errors;
+    this.lastLine = lastLine;
   }
 }
 

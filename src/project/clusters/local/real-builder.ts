@@ -78,7 +78,7 @@ export class RealBuilder implements Builder {
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       return {
-        error: sayError(error, this.setting.machine.errors.t),
+        error: error.lastLine || sayError(error, this.setting.machine.errors.t),
         line: Number(failedLine.exec(error.errors)?.[1]) || undefined,
       };
     }

@@ -3,6 +3,7 @@ import { commandText } from '../../../formats/index.ts';
 import type { ProjectSource, RunQuestion } from '../../../formats/messages/index.ts';
 import { flag, type Machine, type ParsedArguments } from '../../../tools/shared/index.ts';
 import { isInFolder, relativePath } from '../../files/paths.ts';
+import { runArgumentsOf } from '../../sources/source-commands.ts';
 import type { RunPrinter } from './print-run.ts';
 
 /** The flags that answer a run's questions. Each choice names its own. */
@@ -160,16 +161,8 @@ const numbered = (lines: readonly Message[]): readonly Message[] =>
 /** The arguments of `drydock run` that name a source. A folder that holds others too would stand for them all. */
 function argumentsOf({ files }: Machine, source: ProjectSource, all: readonly ProjectSource[]): readonly string[] {
   const shown = (path: string): string => relativePath(files, files.resolve('.'), path);
-  const namespace = source.namespace === undefined ? [] : ['-n', source.namespace];
   const holdsOthers = all.some((other) => other !== source && isInFolder(files, source.folder, other.folder));
-  if (source.type === 'manifests' && (source.files.length === 1 || holdsOthers))
-    return [...source.files.map(shown), ...namespace];
-  if (source.type !== 'chart') return [shown(source.folder), ...namespace];
-  return [
-    `${source.release}=${shown(source.folder)}`,
-    ...source.valuesFiles.flatMap((file) => ['--values', shown(file)]),
-    ...namespace,
-  ];
+  return runArgumentsOf(source, shown, holdsOthers);
 }
 
 /** `next` resolves with undefined at the end of the input, and when the signal aborts. */

@@ -1,5 +1,5 @@
 import type * as vscode from 'vscode';
-import type { ProjectSource } from '../../../../formats/messages/index.ts';
+import { type ProjectSource, withoutValues } from '../../../../formats/messages/index.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
 import { isIn } from '../../../../project/clusters/computer/index.ts';
 
@@ -42,9 +42,7 @@ export async function rememberTarget(
 ): Promise<void> {
   const cluster = clusterKey(chosen);
   const others = answersIn(state).filter((answer) => answer.cluster !== cluster || answer.folder !== folder);
-  // Supplied values may be secrets, and the release has them.
-  const kept = source.type === 'chart' ? { ...source, values: undefined } : source;
-  await state.update(answersKey, [...others, { cluster, folder, source: kept }].slice(-answersMax));
+  await state.update(answersKey, [...others, { cluster, folder, source: withoutValues(source) }].slice(-answersMax));
 }
 
 const answersIn = (state: vscode.Memento): readonly Answer[] => state.get<readonly Answer[]>(answersKey) ?? [];

@@ -46,7 +46,7 @@ export class LabRuns implements Disposable {
 
   constructor(tools: LabRunTools) {
     this.tools = tools;
-    this.terminal = this.disposables.add(new RunTerminal(t('Run in the Lab'), () => this.current?.abort()));
+    this.terminal = this.disposables.add(new RunTerminal(t('Run'), () => this.current?.abort()));
     const bundles = path.join(tools.context.extensionPath, 'dist');
     this.runner = this.disposables.add(
       new WarmRunner((...args) => runtime().startRunThread(bundles, ...args), realClock),
