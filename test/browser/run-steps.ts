@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { answerInput, openFile, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
+import { answerInput, openFile, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { openTab } from '../support/site/open-tab.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
@@ -167,7 +167,7 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await page.keyboard.press('Escape');
     await question.waitFor({ state: 'hidden' });
     await terminal.shows(t('Stopped. The remaining steps were not run.'));
-    await runCommand(page, 'Terminal: Clear');
+    await (await terminal.xterm()).evaluate((xterm) => xterm.clear());
   });
   await step('Choose What to Run… changes where an image comes from', async () => {
     await lens(t('Choose What to Run…')).click();
