@@ -110,7 +110,7 @@ async function walkThrough(
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'k8s' }).waitFor();
     await page.keyboard.press('Enter');
     await agree('Create the namespace and apply', 'real-project-1-namespace');
-    await toast('docker build').waitFor();
+    await toast('COPY failed').waitFor();
     await picture('real-project-2-failed');
   });
   await walk.step('the project is built and applied, and opens in the browser', async () => {
