@@ -170,6 +170,7 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await (await terminal.xterm()).evaluate((xterm) => xterm.clear());
   });
   await step('Choose What to Run… changes where an image comes from', async () => {
+    await open('api/Dockerfile'); // VS Code renews the lenses only of an editor that has the focus
     await lens(t('Choose What to Run…')).click();
     await row('charts/cache').waitFor();
     await page.keyboard.press('Enter');

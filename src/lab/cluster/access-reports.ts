@@ -1,19 +1,40 @@
 import { type AccessReport, controllerOf, type StrandedFile } from '../../kubernetes/api/index.ts';
 import type { PodInputs } from '../../nodes/kubelet/index.ts';
+import type { Network } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { PolledObjects } from './polled-objects.ts';
 import type { Machines } from './machines.ts';
+
+type OpenPorts = Pick<Network, 'openPortsOf'>;
 
 const objectsMax = 200;
 /** A stranded file tells more than any number of other entries. */
 const strandedWeight = 10_000;
 
-/** Serves one AccessReport for each controller: that of the pod which has the most to tell. */
-export function accessReportsOf(
-  machineClock: Clock,
+/**
+ * Serves one AccessReport for each controller: that of the pod which has the most to tell. A controller that the list lacks
+ * has one with only its open ports, for who asks by name.
+ */
+export function accessReportsOf(machineClock: Clock, machines: () => Machines, network: OpenPorts): PolledObjects {
+  const reports = listedReportsOf(machineClock, machines);
+  const getListed = reports.get.bind(reports);
+  return Object.assign(reports, { get: (name: string) => getListed(name) ?? portsReportOf(name, machines(), network) });
+}
 
-  machines: () => Machines,
-): PolledObjects {
+function portsReportOf(owner: string, machines: Machines, network: OpenPorts): AccessReport | undefined {
+  const running = [...machines.podInputs()].filter(
+    ({ pod }) =>
+      (controllerOf(pod) ?? pod.metadata).uid === owner &&
+      pod.status?.phase !== 'Failed' &&
+      pod.status?.phase !== 'Succeeded' &&
+      pod.metadata.deletionTimestamp === undefined,
+  );
+  const [own = [], ...others] = running.map(({ pod }) => network.openPortsOf(pod.status?.podIP ?? ''));
+  const shared = own.filter((port) => others.every((ports) => ports.includes(port)));
+  return running[0] && toReport(owner, running[0], [], shared);
+}
+
+function listedReportsOf(machineClock: Clock, machines: () => Machines): PolledObjects {
   return new PolledObjects(machineClock, () => {
     const { podInputs: pods, privateFiles } = machines();
     const strandedOf = privateFiles.searchAmong(pods());

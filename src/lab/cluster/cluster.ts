@@ -294,7 +294,7 @@ function serverOptionsOf(
         'packettraces.lab.drydock.dev',
         new PacketTraces(network, clock, labClient, machineWorld, { loadBalancers, localPort: spec.localPort }),
       ],
-      ...podInputResources(components, machineClock, machines, spec.userImages),
+      ...podInputResources(components, machineClock, machines, network, spec.userImages),
       ...dockerResourcesOf(spec),
     ]),
     kubelets: { connect: (name) => machines().kubelets.connect(name) },

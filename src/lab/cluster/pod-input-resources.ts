@@ -1,5 +1,6 @@
 import type { DisposableStore } from '../../base/index.ts';
 import type { ComputedResource } from '../../control-plane/apiserver/index.ts';
+import type { Network } from '../../nodes/network/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { accessReportsOf } from './access-reports.ts';
 import type { Machines } from './machines.ts';
@@ -11,10 +12,11 @@ export const podInputResources = (
   store: DisposableStore,
   machineClock: Clock,
   machines: () => Machines,
+  network: Network,
   images: (() => UserImages) | undefined,
 ): readonly (readonly [string, ComputedResource])[] => [
   ['staleinputs.lab.drydock.dev', store.add(new StaleInputs(machineClock, () => machines().podInputs(), images))],
-  ['accessreports.lab.drydock.dev', store.add(accessReportsOf(machineClock, machines))],
+  ['accessreports.lab.drydock.dev', store.add(accessReportsOf(machineClock, machines, network))],
   ['nodeconfigs.lab.drydock.dev', store.add(nodeConfigsOf(machineClock, machines))],
 ];
 

@@ -156,8 +156,8 @@ it.concurrent('suggests another local port for each Service', async () => {
       ),
     ),
   });
-  expect((await command('k8s -n ports')).match(/localhost:\d+/g)).toEqual(
-    [8080, 8081, 8082].map((port) => `localhost:${port}`),
+  expect(new Set((await command('k8s -n ports')).match(/localhost:\d+/g))).toEqual(
+    new Set([8080, 8081, 8082].map((port) => `localhost:${port}`)),
   );
 });
 

@@ -6,8 +6,9 @@ import { chart, configMap, deployment, documents, service, startRunLab } from '.
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 90_000 });
 const createProject = await startRunLab();
 
+const withoutProbe = (manifest: string) => manifest.replace(/ +readinessProbe.*\n/, '');
 const program = (name: string, script: string) =>
-  deployment(name, 'busybox', `command: [sh, -c, '${script}']`).replace(/ +readinessProbe.*\n/, '');
+  withoutProbe(deployment(name, 'busybox', `command: [sh, -c, '${script}']`));
 
 describe.concurrent('an app is not ready', () => {
   it.for([
@@ -18,11 +19,14 @@ describe.concurrent('an app is not ready', () => {
     expect((await run(['k8s'], [], { inRealTime: true })).end).toMatch(/^not-ready.*Error: no luck/s);
   });
 
-  it('if a Service leads to a port on which no pod listens', async ({ expect }) => {
+  it.for([
+    ['probed', deployment('api'), 22],
+    ['plain', withoutProbe(deployment('api')), 21],
+  ] as const)('if a Service leads to a port on which no %s pod listens', async ([name, manifest, line], { expect }) => {
     const wrong = service('api').replace('port: 80 ', 'port: 80, targetPort: 8080 ');
-    const { run } = createProject('closed', { 'k8s/all.yaml': documents(deployment('api'), wrong) });
+    const { run } = createProject(`closed-${name}`, { 'k8s/all.yaml': documents(manifest, wrong) });
     expect((await run(['k8s'], [], { timeoutMs: 8000 })).end).toBe(
-      'not-ready at k8s/all.yaml:22: Service api sends requests to port 8080, but its pod listens only on 80.',
+      `not-ready at k8s/all.yaml:${line}: Service api sends requests to port 8080, but its pod listens only on 80.`,
     );
   });
 
@@ -48,6 +52,13 @@ spec:
 });
 
 describe.concurrent('a run', () => {
+  it('calls a public image ready that has neither settings nor a probe', async ({ expect }) => {
+    const { run } = createProject('plain', {
+      'k8s/all.yaml': documents(withoutProbe(deployment('api')), service('api')),
+    });
+    expect((await run(['k8s'])).outcome).toMatchObject({ type: 'ready', warnings: [] });
+  });
+
   it('says that a project without a workload is only applied', async ({ expect }) => {
     const { outcome } = await createProject('idle', { 'k8s/all.yaml': configMap('settings') }).run(['k8s']);
     expect(outcome).toMatchObject({

@@ -90,8 +90,8 @@ export interface StrandedFile {
 }
 
 /**
- * What one pod of a controller has used. Its name is the uid of that controller, or else of the pod. A pod has a report
- * if it has settings, a probe, a built image or ports to share, and is not in kube-system.
+ * What one pod of a controller has used. Its name is the uid of that controller, or else of the pod. A pod is in the list
+ * if it has settings, a probe, a built image or ports to share, and is not in kube-system. Any other has only `openPorts`.
  */
 export interface AccessReport extends KubernetesObject {
   readonly spec: {
