@@ -22,6 +22,7 @@ import type { Session } from '../clusters/session.ts';
 import { findProjectImages, planProjectImages } from '../images/project-images.ts';
 import { readReasons } from '../observe/diagnosis.ts';
 import { observeApp } from '../observe/observe-app.ts';
+import { awaitedKinds } from '../observe/workload-state.ts';
 import { placeOfItem } from '../plan/refusals.ts';
 import { type ProjectObject, selectObjects } from '../render/project-objects.ts';
 import { renderParts } from '../render/render-parts.ts';
@@ -121,7 +122,7 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
     await startCountingCalls(run.cluster.client);
     const plan = await planAndBuild(run, chosen, selection, images);
     const written = await writeRun(run, plan);
-    const started = await observeApp(run, plan, written);
+    const started = await observeApp(run, plan, written).catch(unlessWorkloadsRun);
     for (const text of started.warnings ?? []) run.onEvent({ type: 'note', text });
     result = doubtPass(await disturb(run.cluster, writtenObjectsOf(plan, written, images), scope, options), standIns);
     return started;
@@ -129,6 +130,13 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
 
   if (result !== undefined || isRunSuccess(outcome)) return result ?? untried(message('No scenario could be tried.'));
   return outcome.type === 'not-ready' ? excuseStart(resultOfOutcome(outcome), standIns) : resultOfOutcome(outcome);
+}
+
+/** Only a workload ends the start. The scenarios judge the rest: a Service may be for another project, or `--url` avoids it. */
+function unlessWorkloadsRun(error: unknown): RunSuccess {
+  const outcome = error instanceof RunEnd ? error.outcome : undefined;
+  if (outcome?.type !== 'not-ready' || awaitedKinds.has(outcome.object.kind)) throw error;
+  return { type: 'applied', hasChanged: true, addresses: [], warnings: [] };
 }
 
 /** What Run has remembered in the user's lab. New answers last only as long as the trial. */
