@@ -44,8 +44,8 @@ export interface LabBuilds {
 /** An entry of the answer to GET /drydock/missing-images: an image that neither the registry, Docker nor a node has. */
 export interface MissingImage {
   readonly image: string;
-  /** misspelt: the lab has one with nearly that name. newer: its tag may have come after the lab's list. */
-  readonly cause: 'misspelt' | 'newer' | 'unknown';
+  /** misspelt: the lab has one with nearly that name. newer: its tag may have come after the lab's list. digest: the lab's images have their own. */
+  readonly cause: 'misspelt' | 'newer' | 'digest' | 'unknown';
 }
 
 /** A line of the answer to POST /drydock/builds. Docker's own lines of progress come before it. */

@@ -44,11 +44,12 @@ export function notFoundText(
 
 /** Why the registry does not have an image. */
 export function causeOfMissing(
-  { repository, tag }: ImageReference,
+  { repository, tag, digest }: ImageReference,
   repositories: ReadonlyMap<string, TagList>,
   shown: readonly string[],
 ): MissingImage['cause'] {
   const own = repositories.get(repository);
+  if (own !== undefined && digest) return 'digest';
   if (own !== undefined) return own.mayBeNewer(tag ?? '') ? 'newer' : 'misspelt';
   const wanted = familiarName(repository);
   const meant = otherLanguage('image', wanted) ? undefined : repositoryMeant(repository, tag, repositories, shown);

@@ -90,18 +90,19 @@ function preselect(listed: ProjectFiles, evidence: Evidence): readonly SourceFac
   take(
     usual.filter(({ workloads, provides }) => workloads.length === 0 && provides.some((name) => unmet.includes(name))),
   );
-  return isWholeApp(
-    chosen,
-    usual.filter((each) => mayRun(each) && (hasOneApp || isGuessable(each))),
-  )
-    ? chosen
-    : [];
+  const parts = usual.filter((each) => mayRun(each) && (hasOneApp || isGuessable(each)));
+  const failed = chosen.filter(({ hasFailed }) => hasFailed);
+  // Nothing is known of a source with a mistake. The run reports that, if the user can't have meant another.
+  const isMeant = (each: SourceFacts): boolean => [own, ...known].some((rank) => rank.includes(each));
+  const isSure =
+    failed.length === 0
+      ? isWholeApp(chosen, parts)
+      : failed.every(isMeant) || parts.every((each) => chosen.includes(each));
+  return isSure ? chosen : [];
 }
 
 /** True if the chosen sources have a workload, all that its pods need, and one way to run each of the app's parts. */
 function isWholeApp(chosen: readonly SourceFacts[], parts: readonly SourceFacts[]): boolean {
-  // Nothing is known of a source with a mistake, and the run has to report that.
-  if (chosen.some(({ hasFailed }) => hasFailed)) return true;
   return (
     chosen.some(({ workloads }) => workloads.length > 0) &&
     unmetNeedsOf(chosen).length === 0 &&

@@ -57,6 +57,14 @@ describe.concurrent('the check', () => {
     expect((await shell(['kubectl', 'get', 'namespace', 'all-at-once'])).exitCode).toBe(1);
   });
 
+  it('lists a base image with a digest of the public registry', async ({ expect }) => {
+    const { command } = createProject('pinned', {
+      'pay/Dockerfile': `FROM node:24@sha256:${'0'.repeat(64)}\n`,
+      'k8s/all.yaml': deployment('pay', 'shop-pay'),
+    });
+    expect(await command('k8s -n pinned')).toMatch(/pay\/Dockerfile:1\): The lab’s images have other digests.*exit 2/s);
+  });
+
   it('passes over a stage that the build does not need, and an image of the user', async ({ expect }) => {
     const { run, shell } = createProject('unblocked', {
       'api/Dockerfile': 'FROM maven AS tests\nFROM unblocked-base\n',

@@ -21,6 +21,16 @@ describe('the question about the sources has no default', () => {
       'while a part of the app has two forms',
       { 'k8s/shop.yaml': deployment('shop'), ...chart('shop'), ...chart('tools') },
     ],
+    [
+      'if it would be an overlay that does not render, and others do',
+      {
+        'k8s/base/kustomization.yaml': 'resources: [shop.yaml]',
+        'k8s/base/shop.yaml': deployment('shop'),
+        'k8s/red/kustomization.yaml': 'resources: [../base]',
+        'k8s/blue/kustomization.yaml': 'resources: [../base]',
+        'k8s/old/kustomization.yaml': 'resources: [../base]\npatches: [patch.yaml]',
+      },
+    ],
     ['while its pods lack a Secret', { 'k8s/portal.yaml': needing(), ...chart('tools') }],
   ])('%s', async (_, files) => {
     const lines = await (await createWorkspace(files)).type('');

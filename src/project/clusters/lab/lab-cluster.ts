@@ -114,6 +114,8 @@ function limitOf(image: string, missing: MissingImage | undefined): ImageLimit |
   if (language !== undefined) return { reason: message('This lab cannot run {0} programs.', language) };
   if (missing.cause === 'newer')
     return { reason: message('The lab does not know this tag. Its list may be older than the tag.') };
+  if (missing.cause === 'digest')
+    return { reason: message('The lab’s images have other digests. Here, name it only by its tag.') };
   const addOn = addOnOfImage(repository);
   if (addOn !== undefined) return { reason: message(addOn.advice) };
   // Any other name may be the project's own.
