@@ -1,5 +1,5 @@
 import { type Message, message } from '../../base/index.ts';
-import type { RunChoice } from '../../formats/messages/index.ts';
+import { isSameObject, type RunChoice } from '../../formats/messages/index.ts';
 import {
   describeDeleteLosses,
   describeRecreation,
@@ -10,6 +10,7 @@ import {
   type Step,
   titleOfRef,
 } from '../apply/index.ts';
+import { claimsLostByScaling } from '../apply/delete-losses.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import type { RunItem } from '../plan/run-items.ts';
 import { nameOfPath } from '../files/paths.ts';
@@ -67,8 +68,10 @@ export function createQuestioner(run: Run, project: ProjectFiles): AskAboutPlan 
     await askAboutRefusals(ask, plan);
     const concerns = await concernsOf(plan);
     for (const concern of concerns) if (!concern.isHarmless) await confirm(ask, concern, concern.flag);
-    for (const [{ source }, prepared] of releases) await askAboutRelease(run, ask, prepared, agreed.includes(source));
+    for (const [{ source }, prepared] of releases)
+      await askAboutRelease(run, ask, plan, prepared, agreed.includes(source));
     await askAboutRecreatedData(run, ask, plan);
+    await askAboutScaledData(run, ask, plan);
     const offered = await askAboutLeftovers(run, ask, plan);
     for (const concern of concerns) if (concern.isHarmless) await confirm(ask, concern, concern.flag);
     return { ...plan, leftovers: { ...plan.leftovers, offered } };
@@ -123,13 +126,47 @@ async function askAboutHiddenEdits(ask: Ask, prepared: PreparedRelease): Promise
   return ask(concern.headline, [...concern.lines, effect], upgrade, reset);
 }
 
-async function askAboutRelease(run: Run, ask: Ask, prepared: PreparedRelease, hasAgreedValues: boolean): Promise<void> {
+async function askAboutRelease(
+  run: Run,
+  ask: Ask,
+  plan: RunPlan,
+  prepared: PreparedRelease,
+  hasAgreedValues: boolean,
+): Promise<void> {
   const title = prepared.draft.base === undefined ? message('Install') : message('Upgrade');
   for (const { type, headline, lines } of concernsOfRelease(prepared, [])) {
     if (type === 'hidden' || type === 'namespace' || (type === 'values' && hasAgreedValues)) continue;
-    if (type === 'deleted') await confirmDeletion(run, ask, { headline, lines, button: title }, prepared.deleted);
-    else await ask(headline, lines, { title, flag: '--yes' });
+    if (type !== 'deleted') await ask(headline, lines, { title, flag: '--yes' });
+    else
+      await confirmDeletion(
+        run,
+        ask,
+        { headline, lines: describeDeleted(plan, prepared), button: title },
+        prepared.deleted,
+      );
   }
+}
+
+function describeDeleted({ skipped }: RunPlan, { deleted }: PreparedRelease): readonly Message[] {
+  const leftOut = deleted.filter((ref) => skipped.some((object) => isSameObject(object.ref, ref)));
+  const dropped = deleted.filter((ref) => !leftOut.includes(ref));
+  return [
+    ...(dropped.length > 0
+      ? [message('Deleted, because the chart no longer has them: {0}', listObjects(dropped))]
+      : []),
+    ...(leftOut.length > 0 ? [message('Deleted, because they are left out: {0}', listObjects(leftOut))] : []),
+  ];
+}
+
+/** A StatefulSet can delete the claims of the pods that it no longer wants. */
+async function askAboutScaledData(run: Run, ask: Ask, { apply }: RunPlan): Promise<void> {
+  if (!run.cluster.isShared) return;
+  const refs = apply.steps.flatMap(({ ref, item }) =>
+    ref.kind === 'StatefulSet' && item.live !== undefined ? claimsLostByScaling(item.live, item.body) : [],
+  );
+  if ((await describeDeleteLosses(run.cluster, refs)).length === 0) return;
+  const headline = message('This run scales a StatefulSet down, which deletes claims.');
+  await confirmDeletion(run, ask, { headline, lines: [], button: message('Delete') }, refs);
 }
 
 /** Helm deletes a hook before it creates it, and a recreated workload may own claims. */

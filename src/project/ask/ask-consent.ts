@@ -8,10 +8,16 @@ const topic = 'consent';
 export async function askConsent(run: Run): Promise<void> {
   const { consent, memory } = run.cluster;
   const { root, isAfterSave } = run.request;
-  if (consent === undefined || (await memory.read(root, topic)) === consent.key) return;
+  if (consent === undefined) return;
+  const earlier = await memory.read(root, topic);
+  if (earlier === consent.key) return;
   await askChoice(run, message('Run {0} on {1}?', nameOfPath(root), consent.context), consent.details, [
-    // The flag was typed for the cluster of that moment.
-    { title: message('Run'), flag: '--context', ...(isAfterSave && { needsPerson: true }) },
+    // --context names no Docker, and was typed for the cluster of that moment.
+    {
+      title: message('Run'),
+      flag: earlier === undefined ? '--context' : '--yes',
+      ...(isAfterSave && { needsPerson: true }),
+    },
   ]);
   await memory.write(root, topic, consent.key);
 }

@@ -3,7 +3,7 @@ import { fieldsOf, listOf, message, textOf } from '../../base/index.ts';
 import type { ChartSource } from '../../formats/messages/index.ts';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { historyOf, type Release, saveRevision } from '../../tools/helm/index.ts';
-import { isOtherFolder } from '../files/paths.ts';
+import { isOtherFolder, isSameFile } from '../files/paths.ts';
 import type { Draft } from '../release/draft-release.ts';
 import { lastRevisionsIn } from '../release/ownership.ts';
 import { askChoice, failRun, type Run } from '../run/run.ts';
@@ -27,7 +27,7 @@ export async function askAboutStoredRelease(
   const helm = cluster.helm(namespace);
   const last = (await historyOf(helm, name)).at(-1);
   if (last === undefined) return false;
-  if (cluster.isShared && !(await isOwnRelease(run, source, last)))
+  if (cluster.isShared && !(await claimRelease(run, source, last)))
     failRun(
       message(
         'This cluster has a release {0} in the namespace {1}, which Run has not made from this chart. Nothing was changed. Choose another release name or namespace.',
@@ -57,11 +57,23 @@ export async function recordRelease(run: Run, source: Chart, { release, last }: 
   await run.cluster.memory.write(...keyOf(run, source), { folder: source.folder, starts });
 }
 
-/** A release of that name may have been uninstalled, and installed by somebody else. */
-async function isOwnRelease(run: Run, source: Chart, last: Release): Promise<boolean> {
+/** False for a release that Run has not made from this chart. If its folder is gone, only the user knows. */
+async function claimRelease(run: Run, source: Chart, last: Release): Promise<boolean> {
   const { folder, starts } = fieldsOf(await run.cluster.memory.read(...keyOf(run, source)));
-  const isMadeByRun = listOf(starts).includes(startOf(last));
-  return isMadeByRun && !(await isOtherFolder(run.host.machine.files, textOf(folder), source.folder));
+  const { files } = run.host.machine;
+  // It may have been uninstalled, and installed by somebody else.
+  if (!listOf(starts).includes(startOf(last)) || (await isOtherFolder(files, textOf(folder), source.folder)))
+    return false;
+  if (await isSameFile(files, textOf(folder), source.folder)) return true;
+
+  await askChoice(
+    run,
+    message('The release {0} was made from {1}, which is gone.', source.release, textOf(folder)),
+    [message('If this chart takes it over, it upgrades the release from now on.')],
+    [{ title: message('Take It Over'), flag: '--take-ownership' }],
+  );
+  await run.cluster.memory.write(...keyOf(run, source), { folder: source.folder, starts });
+  return true;
 }
 
 /** All revisions of a release have the time of its first. */

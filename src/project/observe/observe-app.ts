@@ -1,5 +1,5 @@
 /** Decides whether a written app is ready. Run and a trial share it. */
-import { type Message, message } from '../../base/index.ts';
+import { fieldsOf, type Message, message } from '../../base/index.ts';
 import type { AppAddress, RunSuccess } from '../../formats/messages/index.ts';
 import { podCondition } from '../../kubernetes/api/index.ts';
 import { startDeadline } from '../../platform/index.ts';
@@ -44,7 +44,12 @@ export async function observeApp(run: Run, plan: RunPlan, written: WrittenRun): 
     const { states } = rollouts;
     if (written.hasChanged) describeCrashes(states, written.startMs).forEach(note);
     if (written.hasChanged && run.cluster.isSimulated) await printPodDifferences(run, states);
-    const warnings = [...describeOmissions(plan, states), ...describePlaceholders(states), ...ports.gaps];
+    const warnings = [
+      ...describeOmissions(plan, states),
+      ...describePlaceholders(states),
+      ...ports.findGaps(states),
+      ...run.found.unseen,
+    ];
     return { type: warnings.length === 0 ? 'ready' : 'applied', hasChanged: written.hasChanged, addresses, warnings };
   } catch (error) {
     if (!isStopped(run)) [...describeSkipped(plan), ...describePlaceholders(rollouts.states)].forEach(note);
@@ -154,9 +159,13 @@ function describeOmissions(plan: RunPlan, states: readonly WorkloadState[]): rea
   return [
     ...(unwatched.length > 0 ? [message('Run does not wait for the pods of {0}.', listObjects(unwatched))] : []),
     ...(hasRun || unwatched.length > 0 ? [] : [message('The project has no workload, so nothing runs.')]),
+    ...states.filter(isSuspended).map(({ ref }) => message('{0} is suspended, so it has not run.', titleOfRef(ref))),
     ...describeSkipped(plan),
   ];
 }
+
+const isSuspended = ({ live }: WorkloadState): boolean =>
+  fieldsOf(live, 'spec')['suspend'] === true && fieldsOf(live, 'status')['completionTime'] === undefined;
 
 const describeSkipped = ({ skipped }: RunPlan): readonly Message[] =>
   skipped.length === 0 ? [] : [message('Left out: {0}', listObjects(skipped.map(({ ref }) => ref)))];

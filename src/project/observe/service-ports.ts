@@ -26,6 +26,11 @@ interface Entry {
   readonly targets: readonly (number | string)[];
 }
 
+interface Workload {
+  readonly ref: ObjectRef;
+  readonly body: unknown;
+}
+
 /** From its start, a program gets so long to open a port, or a fifth of a longer timeout. */
 const silentMsMin = 60_000;
 /** The same for one that has opened only other ports. */
@@ -62,25 +67,17 @@ export class ServicePorts {
     });
   }
 
-  /** What was not seen to accept connections, although that is no failure. */
-  get gaps(): readonly Message[] {
-    return [...this.checked.values()].flatMap(({ gap }) => gap ?? []);
+  /** What was not seen to accept connections, although that is no failure. A Job may share its labels by chance. */
+  findGaps(states: readonly WorkloadState[]): readonly Message[] {
+    const stopped = this.podlessOf(this.stoppedWorkloads(states), states);
+    const ofJobs = this.idleServices(states).filter((ref) => !stopped.includes(ref));
+    return [...[...this.checked.values()].flatMap(({ gap }) => gap ?? []), ...ofJobs.map(describeUnseen)];
   }
 
-  /** The Services that have no pod on purpose: their workload is at 0, has ended, or was left out. */
+  /** The Services that may have no pod on purpose: their workload is at 0, has ended, or was left out. */
   idleServices(states: readonly WorkloadState[]): readonly ObjectRef[] {
-    const idle = [
-      ...this.plan.skipped,
-      ...this.plan.items.filter(({ ref }) => ref.kind === 'CronJob' || ref.kind === 'Job'),
-      ...states.flatMap(({ ref, live }) =>
-        live && wantedPodsOf(live) === 0 ? { ref, body: { ...live, kind: ref.kind } } : [],
-      ),
-    ];
-    const isIdle = ({ ref: { namespace }, selects }: Entry): boolean =>
-      idle.some(
-        ({ ref, body }) => ref.namespace === namespace && selects(fieldsOf(podTemplateOf(body), 'metadata', 'labels')),
-      );
-    return this.entries.filter((entry) => isIdle(entry) && !this.podOf(entry, states)).map(({ ref }) => ref);
+    const jobs = this.plan.items.filter(({ ref }) => ref.kind === 'CronJob' || ref.kind === 'Job');
+    return this.podlessOf([...this.stoppedWorkloads(states), ...jobs], states);
   }
 
   /** False while a port may still open. Ends the run when its time is over. It passes over a Service without pods. */
@@ -104,6 +101,22 @@ export class ServicePorts {
     return false;
   }
 
+  private stoppedWorkloads(states: readonly WorkloadState[]): readonly Workload[] {
+    const atZero = states.flatMap(({ ref, live }) =>
+      live && ref.kind !== 'Job' && wantedPodsOf(live) === 0 ? { ref, body: { ...live, kind: ref.kind } } : [],
+    );
+    return [...this.plan.skipped, ...atZero];
+  }
+
+  /** The Services without a pod that select the template of one of these workloads. */
+  private podlessOf(workloads: readonly Workload[], states: readonly WorkloadState[]): readonly ObjectRef[] {
+    const selectsOne = ({ ref: { namespace }, selects }: Entry): boolean =>
+      workloads.some(
+        ({ ref, body }) => ref.namespace === namespace && selects(fieldsOf(podTemplateOf(body), 'metadata', 'labels')),
+      );
+    return this.entries.filter((entry) => selectsOne(entry) && !this.podOf(entry, states)).map(({ ref }) => ref);
+  }
+
   private async check(entry: Entry, states: readonly WorkloadState[], hasTimedOut: boolean): Promise<boolean> {
     const { cluster, onEvent } = this.run;
     const pod = this.podOf(entry, states);
@@ -118,7 +131,7 @@ export class ServicePorts {
     if (open === undefined || ports.some((port) => open.includes(port))) {
       const gap =
         open === undefined
-          ? message('Whether {0} accepts connections could not be seen.', service)
+          ? describeUnseen(entry.ref)
           : message('{0} also sends requests to port {1}, where its pod does not listen.', service, closed);
       this.checked.set(entry, { key, gap: closed === '' ? undefined : gap });
       if (this.awaited.has(entry)) this.openedAtMs = cluster.clock.elapsedMs();
@@ -162,6 +175,9 @@ const numbersIn = ({ spec }: Pod, targets: Entry['targets']): readonly number[] 
 
 const startMsOf = (pod: Pod): number =>
   Math.max(0, ...containerStatusesOf(pod).map(({ state }) => Date.parse(state?.running?.startedAt ?? '') || 0));
+
+const describeUnseen = (service: ObjectRef): Message =>
+  message('Whether {0} accepts connections could not be seen.', titleOfRef(service));
 
 const describeClosed = (service: string, closed: string, open: readonly number[], ageMs: number): Message =>
   open.length > 0

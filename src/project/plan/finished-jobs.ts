@@ -43,7 +43,7 @@ export async function findStartedJobs(
 }
 
 /** For a Job that is gone. If no run has seen its end, its events tell, as long as they last. */
-async function isDone({ cluster, onEvent, signal }: Run, { ref }: RunItem, job: StartedJob): Promise<boolean> {
+async function isDone({ cluster, found, signal }: Run, { ref }: RunItem, job: StartedJob): Promise<boolean> {
   if (ref.kind === 'Pod' || job.goneAtMs > cluster.kubectl.api.nowMs()) return false;
   if (job.hasSucceeded) return true;
   const readReasons = async (): Promise<readonly unknown[]> => {
@@ -58,7 +58,7 @@ async function isDone({ cluster, onEvent, signal }: Run, { ref }: RunItem, job: 
     '{0} has been started before, and its result is unknown. It runs again only when you change its spec.',
     titleOfRef({ ...ref, name: job.name }),
   );
-  onEvent({ type: 'note', text });
+  found.unseen.push(text);
   return true;
 }
 

@@ -130,7 +130,8 @@ export async function holdsOthers(
     const listed = await readUnseen<KubernetesList>(cluster, mapping, { namespace: isNamespace ? name : undefined });
     const kind = { apiVersion: apiVersionOf(mapping), kind: mapping.kind };
     const isOther = (live: KubernetesObject): boolean =>
-      !live.metadata.ownerReferences?.length &&
+      // In a Namespace, the owner is looked at too.
+      !(isNamespace && live.metadata.ownerReferences?.length) &&
       !defaultObjects.includes(`${mapping.kind} ${live.metadata.name}`) &&
       (!isNamespace || !derivedKinds.includes(mapping.kind) || wasApplied(live)) &&
       !leaving.some((each) => isRecordOf(each, { ...live.metadata, ...kind }));

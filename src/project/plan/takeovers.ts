@@ -104,14 +104,20 @@ export async function concernOfAdoption(
   plan: RunPlan,
 ): Promise<PlanConcern | undefined> {
   const own: AppliedObject[] = [];
-  for (const { source, objects } of plan.leftovers.records)
-    if ((await otherFolderOf(run, project, plan, source)) === undefined) own.push(...objects);
+  for (const { source, objects } of plan.leftovers.records) {
+    // A folder that is gone may have been this project, or any other.
+    const exists = (await run.host.machine.files.stat(source.folder).catch(() => undefined)) !== undefined;
+    if (exists && (await otherFolderOf(run, project, plan, source)) === undefined) own.push(...objects);
+  }
+  const stamped = own.filter(({ stamp }) => stamp !== undefined);
 
   const found: ObjectRef[] = [];
   for (const item of plan.items) {
     const owner = item.live && releaseOwning(item.live);
-    const release = plan.releases.get(item.part)?.draft.release;
-    if (owner === undefined && item.live !== undefined && !isRecordedIn(own, item)) found.push(item.ref);
+    const { release, last } = plan.releases.get(item.part)?.draft ?? {};
+    // Hooks and definitions have neither a stamp nor Helm's marks, so their records hold only while their release lasts.
+    const records = item.role !== 'manifest' && last !== undefined ? own : stamped;
+    if (owner === undefined && item.live !== undefined && !isRecordedIn(records, item)) found.push(item.ref);
     if (owner === undefined || (owner.name === release?.name && owner.namespace === release.namespace)) continue;
     const reason = message(
       '{0} belongs to the release {1} in the namespace {2}. Nothing was changed.',

@@ -46,8 +46,8 @@ export interface Run extends RunOptions {
   readonly signal: AbortSignal;
   /** The result's `inputs`. Each stage adds what it has read, also if it fails. */
   readonly inputs: Set<string>;
-  /** The result's `workloads`, as the last plan has them. */
-  readonly found: { workloads: readonly AppliedObject[] };
+  /** From the last plan: the result's `workloads`, and what it knows that the run will not see. */
+  readonly found: { workloads: readonly AppliedObject[]; unseen: Message[] };
 }
 
 /** Thrown by a stage to end the run. */

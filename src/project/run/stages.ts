@@ -27,7 +27,7 @@ export async function runStages(
 ): Promise<RunResult> {
   const { host, onEvent, signal = new AbortController().signal } = setting;
   const inputs = new Set<string>();
-  const found: Run['found'] = { workloads: [] };
+  const found: Run['found'] = { workloads: [], unseen: [] };
   let outcome: RunOutcome;
   try {
     const cluster = await host.cluster.open((text) => onEvent({ type: 'output', text }), signal);
@@ -86,6 +86,7 @@ export async function planAndBuild(
   const askAbout = createQuestioner(run, project);
   const decide = (names: ReadonlyMap<string, string>): Promise<RunPlan> =>
     askAbout(async (current) => {
+      run.found.unseen = [];
       const plan = await planRun({ run, parts: current, skipped, images: names, live: run.takeLiveObjects() });
       run.found.workloads = workloadsOf(plan);
       await checkLostBuilds(plan, images.isPulled);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { cpSync, globSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { startLabServer } from '../../editor/extension/cluster/other-cluster/lab-server.ts';
@@ -77,7 +77,11 @@ describe('the consent', () => {
     const meta = `.docker/contexts/meta/${createHash('sha256').update('far').digest('hex')}/meta.json`;
     home.write(meta, JSON.stringify({ Endpoints: { docker: { Host: 'ssh://builder' } } }));
     environment['DOCKER_CONTEXT'] = 'far';
-    expect((await run(['--context'])).questions).toEqual([expect.stringContaining('Docker at ssh://builder')]);
+    expect(await run(['--context'])).toEqual({
+      end: 'cancelled',
+      questions: [expect.stringContaining('Docker at ssh://builder')],
+    });
+    await run(['--yes']);
 
     home.setContexts({ 'kind-study': { ...recreated.admin, namespace } });
     expect(await run()).toMatchObject({ end: 'cancelled', questions: [expect.stringMatching(/^Run shop on/)] });
@@ -145,6 +149,47 @@ describe('a run', () => {
     await type();
     cpSync(root, `${root}-copy`, { recursive: true });
     expect(await type(`${root}-copy/shop --yes --take-ownership`)).toMatch(/which Run has not made from this chart/);
+  });
+
+  it('does not take an object for its own that has the name of one of an uninstalled release', async () => {
+    const { type, tool } = createProject(chart('shop', configMap('a')));
+    await type();
+    await tool('helm uninstall shop');
+    await tool('kubectl create configmap a --from-literal=mine=yes');
+    expect(await type('--yes --force-conflicts')).toMatch(/--take-ownership: .*\[exit 2\]$/s);
+    expect(await tool(valueOf)).toBe('');
+  });
+
+  it.each([
+    ['manifests', settings, 'k8s'],
+    ['a chart', chart('shop', configMap('a')), 'shop'],
+  ])('asks once before it takes what %s of a folder that is gone have written', async (_, files, folder) => {
+    const { type, root } = createProject(files);
+    await type();
+    renameSync(path.join(root, folder), path.join(root, 'other'));
+    expect(await type('other --yes')).toMatch(/--take-ownership: .*\[exit 2\]$/s);
+    expect(await type('other --take-ownership')).toMatch(/\[exit 0\]$/);
+    expect(await type('other')).toMatch(/\[exit 0\]$/);
+  });
+
+  it('scales a StatefulSet that deletes its claims down only after a person’s answer', async () => {
+    const template =
+      '{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } } }';
+    const spec = `replicas: 1\n  persistentVolumeClaimRetentionPolicy: { whenScaled: Delete }\n  volumeClaimTemplates: [${template}]`;
+    const { type, run, tool, edit } = createProject({
+      'k8s/all.yaml': deployment('db', 'nginx', '', spec).replace('Deployment', 'StatefulSet'),
+    });
+    await type();
+    edit('k8s/all.yaml', 'replicas: 1', 'replicas: 0');
+    expect((await run(['--prune'], { isAfterSave: true })).end).toMatch(/data-db-0.*A save deletes no data/s);
+    expect(await type('--prune --yes')).toMatch(/No flag answers .*\[exit 2\]$/s);
+    expect(await tool('kubectl get pvc -o name')).toBe('persistentvolumeclaim/data-db-0');
+  });
+
+  it('says that a chart’s object is deleted because it is left out', async () => {
+    const { type } = createProject(chart('shop', documents(configMap('a'), configMap('b'))));
+    await type();
+    expect(await type('--skip configmap/b')).toMatch(/because they are left out: ConfigMap b.*\[exit 2\]$/s);
   });
 
   it.each([

@@ -1,7 +1,7 @@
 import { describe, it, vi } from 'vitest';
 import { message } from '../../../src/base/index.ts';
 import { historyOf, saveRevision } from '../../../src/tools/helm/index.ts';
-import { chart, configMap, deployment, documents, service, startRunLab } from './run-fixture.ts';
+import { chart, configMap, deployment, documents, job, service, startRunLab } from './run-fixture.ts';
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 90_000 });
 const createProject = await startRunLab();
@@ -64,6 +64,30 @@ describe.concurrent('a run', () => {
     expect(outcome).toMatchObject({
       type: 'applied',
       warnings: [message('The project has no workload, so nothing runs.')],
+    });
+  });
+
+  it('does not call a Service ready that only the labels of a Job fit', async ({ expect }) => {
+    const labelled = job('migrate', 'true').replace(
+      '  template:\n',
+      '  template:\n    metadata: { labels: { app: shop } }\n',
+    );
+    const { run } = createProject('excused', {
+      'k8s/all.yaml': documents(deployment('api'), labelled, service('shop')),
+    });
+    expect((await run(['k8s'])).outcome).toMatchObject({
+      type: 'applied',
+      warnings: [message('Whether {0} accepts connections could not be seen.', 'Service shop')],
+    });
+  });
+
+  it('does not call a suspended Job ready', async ({ expect }) => {
+    const { run } = createProject('held', {
+      'k8s/all.yaml': job('later', 'true').replace('\nspec:\n', '\nspec:\n  suspend: true\n'),
+    });
+    expect((await run(['k8s'])).outcome).toMatchObject({
+      type: 'applied',
+      warnings: [message('{0} is suspended, so it has not run.', 'Job later')],
     });
   });
 

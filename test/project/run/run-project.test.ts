@@ -328,7 +328,10 @@ describe.concurrent('a Job', () => {
     await tool('kubectl delete events --all');
     expect(await run(['k8s'])).toMatchObject({
       end: 'unchanged',
-      notes: [expect.stringContaining('its result is unknown'), 'Nothing has changed.'],
+      outcome: {
+        type: 'applied',
+        warnings: [expect.objectContaining({ text: expect.stringContaining('its result is unknown') })],
+      },
     });
   });
 

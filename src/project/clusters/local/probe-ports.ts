@@ -10,7 +10,7 @@ const answerMsMax = 5000;
 const dialFailure = /dial tcp|error dialing backend|proxy error/;
 
 /**
- * Those of these ports on which a ready pod accepts connections. Undefined if none does for certain, and one is unknown.
+ * Those of these ports on which a ready pod accepts connections. Undefined if one is unknown.
  * Unless the kubelet probes a port, it gets one GET request through the API server, which dials the pod's own address.
  */
 export async function probePorts(
@@ -25,7 +25,7 @@ export async function probePorts(
     }),
   );
   const states = await Promise.all(ports.map((port) => probed.includes(port) || accepts(session, pod, port)));
-  return states.includes(undefined) && !states.includes(true) ? undefined : ports.filter((_, at) => states[at]);
+  return states.includes(undefined) ? undefined : ports.filter((_, at) => states[at]);
 }
 
 async function accepts({ kubectl, clock }: Session, { metadata }: Pod, port: number): Promise<boolean | undefined> {

@@ -111,10 +111,12 @@ export class LabRuns implements Disposable {
     }
   }
 
-  private async runAndShow({ request, isManual }: WantedRun, outdated: AbortSignal): Promise<void> {
+  private async runAndShow({ request: wanted, isManual }: WantedRun, outdated: AbortSignal): Promise<void> {
     const { tools, terminal, runner } = this;
-    const { root } = request;
+    const { root } = wanted;
     const onSave = this.onSave?.root === root ? this.onSave : undefined;
+    // The run before it may have moved the saves to another cluster.
+    const request = isManual || onSave === undefined ? wanted : onSave.request;
     const isAwaited = this.awaited.delete(root) || isManual;
     const isInLesson = tools.lessonMode.isOn && request.context === undefined;
     if (isInLesson || (!isManual && (onSave === undefined || onSave.isPaused))) return;
@@ -128,7 +130,8 @@ export class LabRuns implements Disposable {
     problems.clear();
     if (notifiesOfFailure) hideErrorToasts();
     onSave?.beginRun();
-    const result = await runOnce({ tools, terminal, runner, request, isManual, stopping, outdated });
+    const onWriting = (): void => onSave?.moveTo(request.context);
+    const result = await runOnce({ tools, terminal, runner, request, isManual, stopping, outdated, onWriting });
     onSave?.endRun(request, result);
     this.current = undefined;
     this.ready = isRunSuccess(result.outcome) ? request : undefined;

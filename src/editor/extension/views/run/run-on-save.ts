@@ -50,7 +50,7 @@ export class RunOnSave implements Disposable {
     this.context = context;
     const { disposables } = this;
     const pauseMs = () => (vscode.workspace.textDocuments.some(this.isUnsavedInput) ? saveAllMs : 0);
-    this.nextRun = disposables.add(afterPause(pauseMs, () => run({ root, start: this.start, context: this.context })));
+    this.nextRun = disposables.add(afterPause(pauseMs, () => run(this.request)));
 
     const { workspace } = vscode;
     disposables.add(workspace.onDidSaveTextDocument(({ uri }) => this.takeChanges([uri])));
@@ -69,6 +69,11 @@ export class RunOnSave implements Disposable {
     disposables.add(onSettingChange('language', () => this.show()));
     this.show();
     this.item.show();
+  }
+
+  /** What a save runs now. */
+  get request(): RunRequest {
+    return { root: this.root, start: this.start, context: this.context };
   }
 
   /** True from a run that has failed until one succeeds. */
@@ -96,6 +101,16 @@ export class RunOnSave implements Disposable {
     this.show();
   }
 
+  /** Call this when a run begins to write. A save may end that run before its outcome. */
+  moveTo(context: string | undefined): void {
+    if (context === this.context) return;
+    this.context = context;
+    void showInformation(
+      context === undefined ? t('Run on Save now uses your lab.') : t('Run on Save now uses {0}.', context),
+    );
+    this.show();
+  }
+
   /** Call this after that run. */
   endRun({ start, context }: RunRequest, { outcome, inputs, workloads }: RunResult): void {
     // A run that has stopped early does not know all inputs.
@@ -103,11 +118,7 @@ export class RunOnSave implements Disposable {
     this.inputs = [...new Set([...known, ...inputs])];
     if (outcome.type !== 'cancelled' && outcome.type !== 'outgrown') {
       this.outcome = outcome;
-      if (context !== this.context)
-        void showInformation(
-          context === undefined ? t('Run on Save now uses your lab.') : t('Run on Save now uses {0}.', context),
-        );
-      this.context = context;
+      this.moveTo(context);
       this.followApp(
         workloads.map(({ name }) => name),
         start !== this.start,

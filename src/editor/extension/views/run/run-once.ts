@@ -25,6 +25,8 @@ export interface ShownRun {
   readonly isManual: boolean;
   readonly stopping: AbortController;
   readonly outdated: AbortSignal;
+  /** Called when the user has agreed to everything, and the first write follows. */
+  onWriting(): void;
 }
 
 /** Runs the project on the request's cluster, and prints its steps. An error is a failed outcome. */
@@ -91,7 +93,10 @@ async function runInThread(run: ShownRun, showState: (text: string) => void): Pr
     outdated,
     ask,
     onEvent: events.add,
-    onWriting: isManual && context !== undefined ? showCluster : undefined,
+    onWriting() {
+      run.onWriting();
+      if (isManual && context !== undefined) showCluster();
+    },
   };
   const result = await runner.run(job).finally(events.flush);
   if (unanswered === undefined) return result;

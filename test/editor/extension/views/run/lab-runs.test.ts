@@ -528,6 +528,19 @@ describe('Run on a Real Cluster', () => {
     expect(window.graph.show).toHaveBeenCalled();
   });
 
+  it('is left for the lab also by a run that a save takes over', async () => {
+    const window = openWindow();
+    void window.runs.runOnSave(Uri.file(at('api/Dockerfile')), 'kind-study');
+    await vi.waitFor(() => expect(window.requests()).toHaveLength(1));
+    await window.end(ready);
+    void window.runs.run(Uri.file(at('api/Dockerfile')));
+    await vi.waitFor(() => expect(window.requests()).toHaveLength(2));
+    await save('api/server.js');
+    await window.say({ type: 'writing' });
+    await window.end({ type: 'cancelled' });
+    await vi.waitFor(() => expect(window.requests()[2]).toMatchObject({ context: undefined, isAfterSave: true }));
+  });
+
   it('names the cluster and the Docker in the status bar, and a save runs there', async () => {
     const window = openWindow();
     await beginOnKind(window);
