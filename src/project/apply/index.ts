@@ -1,6 +1,6 @@
 export { addOnOfKind, installAddOn } from './add-ons.ts';
 export { dryRunAll } from './dry-run-all.ts';
-export { describeDeleteLosses } from './delete-losses.ts';
+export { claimsLostByScaling, describeDeleteLosses } from './delete-losses.ts';
 export { createMaskNumbering, createSecretHider, type SecretHider } from './hide-secret-data.ts';
 export {
   type AddOn,

@@ -1,6 +1,7 @@
 import { type Message, message } from '../../base/index.ts';
 import { isSameObject, type RunChoice } from '../../formats/messages/index.ts';
 import {
+  claimsLostByScaling,
   describeDeleteLosses,
   describeRecreation,
   describeRemedies,
@@ -10,7 +11,6 @@ import {
   type Step,
   titleOfRef,
 } from '../apply/index.ts';
-import { claimsLostByScaling } from '../apply/delete-losses.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import type { RunItem } from '../plan/run-items.ts';
 import { nameOfPath } from '../files/paths.ts';

@@ -18,10 +18,11 @@ export interface RealNode {
 
 const guestRoot = path.resolve(process.env['REAL_NODE_ROOT'] ?? '.vscode-test/real-node');
 const programs = [
-  ...['qemu-system-x86_64', 'mke2fs', 'openssl', 'ip', 'nsenter', 'cc', 'docker', 'etcd', 'kubectl'],
-  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet'],
+  ...['qemu-system-x86_64', 'mke2fs', 'openssl', 'ip', 'nsenter', 'go', 'docker', 'etcd', 'coredns', 'kubectl'],
+  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kubelet', 'kube-proxy'],
 ];
 const ports = { apiServer: 6443, docker: 2375, shell: 2300 };
+const guestAddress = '10.0.2.15';
 const execute = promisify(execFile);
 
 /** Lists what this computer lacks for `startRealNode`. */
@@ -31,7 +32,7 @@ export function missingNeeds(): readonly string[] {
   const canIsolate = spawnSync('unshare', ['--net', '--pid', '--mount-proc', '--fork', 'true']).status === 0;
   return [
     ...(canIsolate ? [] : ['root, with the right to create namespaces']),
-    ...(existsSync(path.join(guestRoot, 'usr/sbin/dockerd')) ? [] : [`the guest's Debian in ${guestRoot}`]),
+    ...(existsSync(path.join(guestRoot, 'usr/sbin/mariadbd')) ? [] : [`the guest's Debian in ${guestRoot}`]),
     ...(absent.length === 0 ? [] : [`${absent.join(', ')} on the PATH`]),
   ];
 }
@@ -46,19 +47,19 @@ export async function startRealNode(folder: string): Promise<RealNode> {
   await Promise.race([once(cluster.stdout, 'data'), ended.then((errors) => Promise.reject(new Error(errors)))]);
 
   const busybox = path.join(guestRoot, 'usr/bin/busybox');
-  const dial = (port: number): string[] => [
+  const dial = (port: number, address = guestAddress): string[] => [
     'nsenter',
     '-n',
     '-t',
     `${cluster.pid}`,
     busybox,
     'nc',
-    '127.0.0.1',
+    address,
     `${port}`,
   ];
   const dockerSocket = path.join(folder, 'docker.sock');
   const docker = createRelay(dial(ports.docker)).listen(dockerSocket);
-  const apiServer = createRelay(dial(ports.apiServer)).listen(0, '127.0.0.1');
+  const apiServer = createRelay(dial(ports.apiServer, '127.0.0.1')).listen(0, '127.0.0.1');
   await once(apiServer, 'listening');
   const kubeconfig = path.join(folder, 'kubeconfig');
   const inside = readFileSync(path.join(folder, 'admin.conf'), 'utf8');

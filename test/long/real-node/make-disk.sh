@@ -4,7 +4,7 @@ set -euo pipefail
 mkdir root pki image
 cp -a "$1/." root
 cp -r "$(dirname "$0")/guest" root/node
-cp "$(command -v kubelet)" root/usr/local/bin/
+cp "$(command -v kubelet)" "$(command -v kube-proxy)" root/usr/local/bin/
 
 certificate() {
   openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 \
@@ -18,6 +18,7 @@ certificate ca /CN=test-ca
 leaf server /CN=apiserver
 leaf admin /O=system:masters/CN=admin
 leaf node /O=system:nodes/CN=system:node:guest
+leaf proxy /CN=system:kube-proxy
 openssl genrsa -out pki/sa.key 2048
 cp pki/ca.crt root/node/
 
@@ -33,8 +34,9 @@ EOF
 }
 kubeconfig admin 127.0.0.1 >admin.conf
 kubeconfig node 10.0.2.2 >root/node/node.conf
+kubeconfig proxy 10.0.2.2 >root/node/proxy.conf
 
-# The images busybox and pause share one layer, which holds Debian's BusyBox.
+# All images have one layer with Debian's BusyBox. mariadb has a second, with the files of Debian's server.
 (
   cd image
   mkdir -p fs/{bin,etc,tmp}
@@ -44,15 +46,23 @@ kubeconfig node 10.0.2.2 >root/node/node.conf
   echo root:x:0:0::/:/bin/sh >fs/etc/passwd
   echo root:x:0: >fs/etc/group
   tar -C fs -cf layer.tar .
+  libraries=$(chroot ../root ldd /usr/sbin/mariadbd | grep -o ' /[^ ]*\|^\s/[^ ]*' | sed 's/^\s*/./')
+  # shellcheck disable=SC2086 # a word for each library
+  tar -C ../root -chf mariadb.tar --transform 's,var/lib/mysql,first-data,' \
+    $libraries ./usr/sbin/mariadbd ./usr/share/mariadb ./var/lib/mysql ./node/start-mariadb.sh
   config() {
+    local ids
+    ids=$(sha256sum "${@:2}" | sed 's/ .*/"/; s/^/"sha256:/' | paste -sd,)
     echo '{"architecture":"amd64","os":"linux","config":{"Env":["PATH=/bin"],"Cmd":'"$1"'},
-      "rootfs":{"type":"layers","diff_ids":["sha256:'"$(sha256sum layer.tar | cut -c-64)"'"]}}'
+      "rootfs":{"type":"layers","diff_ids":['"$ids"']}}'
   }
-  config '["sh"]' >busybox.json
-  config '["sleep","2147483647"]' >pause.json
+  config '["sh"]' layer.tar >busybox.json
+  config '["sleep","2147483647"]' layer.tar >pause.json
+  config '["sh","/node/start-mariadb.sh"]' layer.tar mariadb.tar >mariadb.json
   echo '[{"Config":"busybox.json","RepoTags":["busybox:1.37"],"Layers":["layer.tar"]},
+    {"Config":"mariadb.json","RepoTags":["mariadb:11.8"],"Layers":["layer.tar","mariadb.tar"]},
     {"Config":"pause.json","RepoTags":["localhost/pause:1"],"Layers":["layer.tar"]}]' >manifest.json
-  tar -cf ../root/node/images.tar ./*.json layer.tar
+  tar -cf ../root/node/images.tar ./*.json ./*.tar
 )
 
 # Every pull goes to the mock. containerd ignores a hosts.toml without a [host] table.

@@ -8,8 +8,10 @@ trap 'exit 1' TERM INT
 { cat; kill 1; } <&0 &
 
 ip link set lo up
-ip addr add 10.0.2.15/32 dev lo # the API server finds the kubelet here
-ip route replace local 10.0.2.15 dev lo src 127.0.0.1 table local # or the guest sees its own address as the caller
+ip tuntap add guest mode tap
+ip addr add 10.0.2.2/24 dev guest
+ip link set guest up
+ip route add 10.244.0.0/24 via 10.0.2.15 # the API server reaches pods, as on a node of kind
 
 start() {
   { "$@" >"$1.log" 2>&1 || true; echo "$1 has ended: $(tail -n 5 "$1.log")" >&2; kill 1; } &
@@ -21,15 +23,14 @@ await() {
   done
 }
 
-forwards=hostfwd=tcp:10.0.2.15:10250-:10250,hostfwd=tcp:127.0.0.1:2300-:2300,hostfwd=tcp:127.0.0.1:2375-:2375
 # With norandmaps, QEMU can reuse the code that it has translated when a program runs again.
 start qemu-system-x86_64 -accel tcg -smp 1 -m 3072 -nodefaults -display none -serial file:console.log \
   -kernel "$1"/boot/vmlinuz-* -initrd "$1"/boot/initrd.img-* \
   -append 'root=/dev/vda rw console=ttyS0 init=/node/init net.ifnames=0 mitigations=off norandmaps init_on_alloc=0 no_timer_check quiet' \
   -drive file=disk.img,format=raw,if=virtio,cache=unsafe -device virtio-rng-pci \
-  -nic "user,model=virtio-net-pci,ipv6=off,$forwards"
+  -nic tap,model=virtio-net-pci,ifname=guest,script=no,downscript=no
 start etcd --data-dir etcd
-start kube-apiserver --etcd-servers http://127.0.0.1:2379 --bind-address 127.0.0.1 --advertise-address 10.0.2.2 \
+start kube-apiserver --etcd-servers http://127.0.0.1:2379 --advertise-address 10.0.2.2 \
   --cert-dir pki --tls-cert-file pki/server.crt --tls-private-key-file pki/server.key --client-ca-file pki/ca.crt \
   --kubelet-client-certificate pki/admin.crt --kubelet-client-key pki/admin.key --kubelet-preferred-address-types InternalIP \
   --authorization-mode Node,RBAC --service-cluster-ip-range 10.96.0.0/16 \
@@ -41,6 +42,15 @@ common=(--kubeconfig admin.conf --secure-port 0 --leader-elect=false)
 start kube-controller-manager "${common[@]}" --root-ca-file pki/ca.crt --service-account-private-key-file pki/sa.key \
   --flex-volume-plugin-dir flex --node-monitor-grace-period 5m
 start kube-scheduler "${common[@]}"
+cat >Corefile <<EOF
+cluster.local {
+  bind 10.0.2.2
+  kubernetes {
+    kubeconfig admin.conf kind-guest
+  }
+}
+EOF
+start coredns
 await kubectl wait --for condition=Ready node/guest
 await kubectl get serviceaccount default
 echo ready

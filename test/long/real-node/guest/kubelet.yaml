@@ -1,7 +1,7 @@
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 cgroupDriver: cgroupfs
-clusterDNS: [127.0.0.1]
+clusterDNS: [10.0.2.2]
 clusterDomain: cluster.local
 runtimeRequestTimeout: 10m
 serializeImagePulls: false # one pull never ends

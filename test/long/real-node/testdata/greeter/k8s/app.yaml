@@ -13,6 +13,7 @@ spec:
         - name: greeter
           image: greeter:latest
           ports: [{ containerPort: 8080 }]
+          env: [{ name: DB_HOST, value: db }]
           envFrom: [{ secretRef: { name: greeting } }]
 ---
 apiVersion: v1
@@ -20,6 +21,5 @@ kind: Service
 metadata:
   name: greeter
 spec:
-  type: LoadBalancer
   selector: { app: greeter }
   ports: [{ port: 80, targetPort: 8080 }]

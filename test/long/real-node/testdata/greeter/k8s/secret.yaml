@@ -4,3 +4,6 @@ metadata:
   name: greeting
 stringData:
   GREETING: Hello from the Secret
+  MARIADB_DATABASE: visitors
+  MARIADB_USER: counter
+  MARIADB_PASSWORD: mango-4711
