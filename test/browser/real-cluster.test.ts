@@ -9,6 +9,7 @@ import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
 import { freePorts } from '../long/etcd-members.ts';
 import { addNode, hasKubernetes, startKubernetes } from '../long/kube-apiserver.ts';
 import { inKorean } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
 import { it } from '../support/window/fixture.ts';
 import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
@@ -58,8 +59,10 @@ it('an app goes to a real control plane', async ({ walk, skip }) => {
 async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof startKubernetes>>): Promise<void> {
   const { scratch, step } = walk;
   const workspace = path.join(scratch, 'study');
-  mkdirSync(workspace);
-  for (const [name, text] of Object.entries({ shop, queue })) writeFileSync(path.join(workspace, `${name}.yaml`), text);
+  for (const [name, text] of Object.entries({ shop, queue })) {
+    mkdirSync(path.join(workspace, name, 'k8s'), { recursive: true });
+    writeFileSync(path.join(workspace, name, 'k8s', `${name}.yaml`), text);
+  }
   const home = createHome(scratch);
   home.setContexts({ company: admin });
   const real = await connectOther({
@@ -86,11 +89,24 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       await picture(name);
       await dialog.locator('.monaco-button', { hasText: button }).click();
     };
-    const applyOnly = async (file: string, name: string) => {
-      await answer('study/', inKorean('Only This File…'), `${name}-project`);
-      await answer(file, inKorean('Apply'), name);
-      await page.locator('.part.panel .xterm-rows:visible', { hasText: /created|unchanged/ }).waitFor();
-      await runCommand(page, 'Notifications: Clear All Notifications');
+    const runShop = async () => {
+      await openFile(page, 'shop.yaml');
+      await lens(offer).click();
+      await pick('kind-study');
+    };
+    const takeSources = async (name: string) => {
+      await rows
+        .filter({ hasText: `${name}/k8s` })
+        .first()
+        .waitFor();
+      await page.keyboard.press('Enter');
+    };
+    const stopAtWait = async (workload: string) => {
+      const waiting = toast(inKorean('Running {0} on {1}', 'study', 'kind-study'));
+      await page.locator('.part.panel .xterm-rows:visible', { hasText: `${workload} ` }).waitFor();
+      await realGraph();
+      await waiting.getByRole('button', { name: 'Cancel' }).click();
+      await waiting.waitFor({ state: 'hidden' });
     };
     const lookAgain = async () => (await webviewWith(page, 'a.button')).locator('a.button').click();
     const realGraph = () => webviewWith(page, '.other-cluster .pod');
@@ -129,17 +145,20 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       assert.equal(await rows.count(), 2);
       await picture('real-2-pick');
       await pick('minikube');
-      await answer('minikube start', inKorean('Try Again'), 'real-3-stopped');
+      await toast('minikube start').waitFor();
+      await picture('real-3-stopped');
+      await runCommand(page, 'Notifications: Clear All Notifications');
     });
     await step('a cancel stays in the lab, and a yes shows the real cluster', async () => {
-      await pick('kind-study');
-      await answer('study/', 'Cancel', 'real-4-question');
+      await runShop();
+      await answer('kind-study', 'Cancel', 'real-4-question');
       await status(inKorean('{0} nodes', 3));
       assert.equal(await podCount(), 0);
-      await openFile(page, 'shop.yaml');
-      await lens(offer).click();
-      await pick('kind-study');
-      await applyOnly('shop.yaml', 'real-4-question');
+      await runShop();
+      await answer('kind-study', inKorean('Run'), 'real-4-question');
+      await takeSources('shop');
+      await answer('store', inKorean('Create the namespace and apply'), 'real-4-namespace');
+      await stopAtWait('deployment/shop');
       await status('kind-study');
       await realGraph();
       await lens(inKorean('Apply to {0}', 'kind-study')).waitFor();
@@ -149,7 +168,7 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
     });
     await step('the terminal still uses the lab, and says so', async () => {
       await runCommand(page, 'Drydock: Open Drydock Terminal');
-      await page.locator('.xterm-rows', { hasText: '$' }).waitFor();
+      await terminalOf(page).prompt();
       await page.keyboard.type('kubectl create deployment typed --image=php:8\n');
       await page.locator('.xterm-rows', { hasText: 'typed created' }).waitFor();
       await toast('kind-study').waitFor();
@@ -160,22 +179,23 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
     await step('back in the lab, Why? copies an object that came from no file', async () => {
       await backToLab();
       await runFromWhy('real-7-why');
-      await answer(inKorean('No file matches. Apply a copy from the lab?'), inKorean('Apply'), 'real-8-copy');
+      await answer('kind-study', inKorean('Apply'), 'real-8-copy');
       await (await realGraph()).getByText('typed').first().waitFor();
       await backToLab();
       await runCommand(page, 'Drydock: Open Drydock Terminal');
-      await page.locator('.xterm-rows', { hasText: '$' }).waitFor();
-      await page.keyboard.type('kubectl delete deployment typed --cascade=foreground; kubectl apply -f queue.yaml\n');
+      await terminalOf(page).prompt();
+      await page.keyboard.type('kubectl delete deployment typed --cascade=foreground; kubectl apply -f queue/k8s\n');
       await page.locator('.xterm-rows', { hasText: 'queue created' }).waitFor();
       await page.locator('[aria-label^="Hide Panel"]').first().click();
     });
-    await step('after a failed pull, the image has a lens and Why? applies its file', async () => {
+    await step('after a failed pull, the image has a lens and Why? runs its project', async () => {
       await page.locator('.tab', { hasText: 'shop.yaml' }).click();
       await openFile(page, 'queue.yaml');
       await page.locator('.codelens-decoration a[title*=rabbitmq]').first().waitFor();
       await lens(offer).waitFor();
       await runFromWhy('real-9-both-ways');
-      await applyOnly('queue.yaml', 'real-10-file');
+      await takeSources('queue');
+      await stopAtWait('pod/queue');
       await (await realGraph()).getByText('queue').first().waitFor();
       assert.equal(await podCount(), 4);
     });
@@ -191,7 +211,7 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
       await answer('queue.yaml', inKorean('Use “{0}”', inKorean('Lesson lab')), 'real-11-which-lab');
       await lens(offer).click();
       await pick('kind-study');
-      await applyOnly('queue.yaml', 'real-11-lesson-question');
+      await stopAtWait('pod/queue');
       await (await realGraph()).getByText('queue').first().waitFor();
       await picture('real-12-lesson');
       await backToLab();
