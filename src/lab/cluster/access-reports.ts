@@ -13,7 +13,7 @@ const strandedWeight = 10_000;
 
 /**
  * Serves one AccessReport for each controller: that of the pod which has the most to tell. A controller that the list lacks
- * has one with only its open ports, for who asks by name.
+ * has one with only its open ports, which a client can get by name.
  */
 export function accessReportsOf(machineClock: Clock, machines: () => Machines, network: OpenPorts): PolledObjects {
   const reports = listedReportsOf(machineClock, machines);

@@ -9,6 +9,8 @@ import {
 import { type ApplyCluster, readUnseen } from './send/apply-cluster.ts';
 
 const namesCharactersMax = 300;
+/** No cluster of one computer has more pods, and `replicas` may be a huge number. */
+const ordinalsMax = 10_000;
 
 /** What a deletion takes that no manifest brings back. */
 interface DeleteLosses {
@@ -38,29 +40,29 @@ export async function describeDeleteLosses(
   ];
 }
 
-/** The claims that a live StatefulSet deletes once it has this manifest. They need not exist. */
-export function claimsLostByScaling(live: KubernetesObject, manifest: unknown): readonly ObjectRef[] {
-  const before = fieldsOf(live, 'spec');
-  const after = { ...before, ...fieldsOf(manifest, 'spec') };
-  if (fieldsOf(after['persistentVolumeClaimRetentionPolicy'])['whenScaled'] !== 'Delete') return [];
-  const kept = new Set(ordinalsOf(after));
+/** The claims that a live StatefulSet deletes once it has become `next`. They need not exist. */
+export function claimsLostByScaling(live: KubernetesObject, next: unknown): readonly ObjectRef[] {
+  if (fieldsOf(next, 'spec', 'persistentVolumeClaimRetentionPolicy')['whenScaled'] !== 'Delete') return [];
+  const [before, after] = [ordinalsOf(live), ordinalsOf(next)];
+  const length = Math.min(before.count, ordinalsMax);
+  const lost = Array.from({ length }, (_, index) => before.start + index).filter(
+    (ordinal) => ordinal < after.start || ordinal >= after.start + after.count,
+  );
   const { name, namespace = '' } = live.metadata;
-  return objectsOf(before['volumeClaimTemplates']).flatMap((template) =>
-    ordinalsOf(before)
-      .filter((ordinal) => !kept.has(ordinal))
-      .map((ordinal) => ({
-        apiVersion: 'v1',
-        kind: 'PersistentVolumeClaim',
-        namespace,
-        name: `${textOf(fieldsOf(template, 'metadata')['name'])}-${name}-${ordinal}`,
-      })),
+  return objectsOf(fieldsOf(live, 'spec')['volumeClaimTemplates']).flatMap((template) =>
+    lost.map((ordinal) => ({
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      namespace,
+      name: `${textOf(fieldsOf(template, 'metadata')['name'])}-${name}-${ordinal}`,
+    })),
   );
 }
 
-function ordinalsOf(spec: unknown): readonly number[] {
-  const start = numberOf(fieldsOf(spec, 'ordinals')['start']) ?? 0;
-  return Array.from({ length: numberOf(fieldsOf(spec)['replicas']) ?? 1 }, (_, index) => start + index);
-}
+const ordinalsOf = (set: unknown): { readonly start: number; readonly count: number } => ({
+  start: numberOf(fieldsOf(set, 'spec', 'ordinals')['start']) ?? 0,
+  count: numberOf(fieldsOf(set, 'spec')['replicas']) ?? 1,
+});
 
 /** Finds the live Namespaces among the objects, and the claims that are among them, in them, or owned by them. */
 async function findDeleteLosses(cluster: ApplyCluster, refs: readonly ObjectRef[]): Promise<DeleteLosses> {

@@ -161,9 +161,12 @@ function describeDeleted({ skipped }: RunPlan, { deleted }: PreparedRelease): re
 /** A StatefulSet can delete the claims of the pods that it no longer wants. */
 async function askAboutScaledData(run: Run, ask: Ask, { apply }: RunPlan): Promise<void> {
   if (!run.cluster.isShared) return;
-  const refs = apply.steps.flatMap(({ ref, item }) =>
-    ref.kind === 'StatefulSet' && item.live !== undefined ? claimsLostByScaling(item.live, item.body) : [],
-  );
+  const refs = apply.steps.flatMap((step) => {
+    const { live, body } = step.item;
+    // The dry run also knows the default of a field that the manifest has dropped.
+    const next = step.type === 'accepted' ? step.sent.object : body;
+    return step.ref.kind === 'StatefulSet' && live !== undefined ? claimsLostByScaling(live, next) : [];
+  });
   if ((await describeDeleteLosses(run.cluster, refs)).length === 0) return;
   const headline = message('This run scales a StatefulSet down, which deletes claims.');
   await confirmDeletion(run, ask, { headline, lines: [], button: message('Delete') }, refs);

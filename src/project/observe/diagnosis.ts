@@ -121,7 +121,7 @@ export class Diagnosis {
 
   /**
    * Asks about all objects of the project. Resolves with false if there is a problem that may still go, and ends the run
-   * at one that stays. The problems of `excused` objects, and what follows from them, don't count.
+   * at one that stays. The problems of `excused` objects don't count.
    */
   async findsNoProblem(excused: readonly ObjectRef[]): Promise<boolean> {
     const { cluster } = this.run;

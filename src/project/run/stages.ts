@@ -96,8 +96,9 @@ export async function planAndBuild(
 
   const planned = await decide(images.names);
   const built = await images.build();
-  // A build that gives an earlier image keeps that name.
-  const plan = jsonEqual([...built], [...images.names]) ? planned : await decide(built);
+  // A build that gives an earlier image keeps that name. It may take minutes, in which others write to a shared cluster.
+  const isCurrent = jsonEqual([...built], [...images.names]) && !(run.cluster.isShared && built.size > 0);
+  const plan = isCurrent ? planned : await decide(built);
   run.signal.throwIfAborted();
   return plan;
 }

@@ -175,15 +175,32 @@ describe('a run', () => {
   it('scales a StatefulSet that deletes its claims down only after a person’s answer', async () => {
     const template =
       '{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } } }';
-    const spec = `replicas: 1\n  persistentVolumeClaimRetentionPolicy: { whenScaled: Delete }\n  volumeClaimTemplates: [${template}]`;
+    const spec = `replicas: 2\n  persistentVolumeClaimRetentionPolicy: { whenScaled: Delete }\n  volumeClaimTemplates: [${template}]`;
     const { type, run, tool, edit } = createProject({
       'k8s/all.yaml': deployment('db', 'nginx', '', spec).replace('Deployment', 'StatefulSet'),
     });
     await type();
-    edit('k8s/all.yaml', 'replicas: 1', 'replicas: 0');
-    expect((await run(['--prune'], { isAfterSave: true })).end).toMatch(/data-db-0.*A save deletes no data/s);
+    edit('k8s/all.yaml', 'replicas: 2', 'minReadySeconds: 0'); // the default is 1
+    expect((await run(['--prune'], { isAfterSave: true })).end).toMatch(/data-db-1.*A save deletes no data/s);
     expect(await type('--prune --yes')).toMatch(/No flag answers .*\[exit 2\]$/s);
-    expect(await tool('kubectl get pvc -o name')).toBe('persistentvolumeclaim/data-db-0');
+    expect(await tool('kubectl get pvc -o name')).toContain('persistentvolumeclaim/data-db-1');
+  });
+
+  it('asks about an object that somebody has created during its build', async ({ skip }) => {
+    skip(process.platform === 'win32', 'needs /bin/sh for its stubs');
+    const script = `[ $1 != build ] || until [ -f "\${0%/*}/go" ]; do /bin/sleep 0.1; done`;
+    const files = {
+      'api/Dockerfile': 'FROM nginx\n',
+      'k8s/all.yaml': documents(configMap('a'), cronJob('api', 'shop-api')),
+    };
+    const { type, tool, calls, bin, namespace } = createProject(files, { script });
+    await tool(`kubectl create namespace ${namespace}`);
+    const printed = type('--yes --force-conflicts');
+    await expect.poll(calls, { timeout: 30_000 }).toContainEqual(expect.stringContaining('docker|build'));
+    await tool('kubectl create configmap a --from-literal=value=mine');
+    writeFileSync(path.join(bin, 'go'), '');
+    expect(await printed).toMatch(/--take-ownership: .*\[exit 2\]$/s);
+    expect(await tool(valueOf)).toBe('mine');
   });
 
   it('says that a chart’s object is deleted because it is left out', async () => {

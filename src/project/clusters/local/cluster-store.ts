@@ -7,6 +7,7 @@ import {
   parseAppliedSources,
   parseProjectSource,
   type RunAnswer,
+  withoutValues,
 } from '../../../formats/messages/index.ts';
 import { sha256 } from '../../../platform/index.ts';
 import type { Files, Machine } from '../../../tools/shared/index.ts';
@@ -59,8 +60,7 @@ async function addRecords(folder: StoreFolder, applied: readonly AppliedFile[]):
     const taken = file.objects.filter(({ isRefused }) => !isRefused);
     const keys = new Set(taken.map(keyOf));
     const isKept = (object: AppliedObject): boolean => !keys.has(keyOf(object));
-    // A supplied value may be a password.
-    const source = file.source && parseProjectSource({ ...file.source, values: undefined });
+    const source = file.source && parseProjectSource(withoutValues(file.source));
     const all = await listRecords(folder);
     const own = source && all.find((each) => nameOf(each.source) === nameOf(source));
     if (source)

@@ -40,7 +40,7 @@ const buildsMax = 200;
 /** BuildKit names the line of a failed instruction, such as `Dockerfile:12`. */
 const failedLine = /^\S*(?:docker|container)file\S*:(\d+)$/im;
 
-/** Builds with the user's own docker, for one run. It removes no image, and starts no program unless a build is needed. */
+/** Builds with the user's own docker, for one run. It removes no image, and a project without builds needs no docker. */
 export class RealBuilder implements Builder {
   readonly takesContext: boolean = false;
   private readonly setting: BuilderSetting;
